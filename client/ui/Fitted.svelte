@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { fitText } from './dom/fit-text.ts';
+  import { fitFontSize } from './dom/fit-font-size.ts';
 
   /** Text as large as fits its box, because nobody scrolls a projector. Give sizes inside it in `em`. */
   interface Props {
@@ -14,7 +14,7 @@
   const MIN_PX = 16;
 </script>
 
-<div class="place" style:align-content="safe {align}" {@attach fitText(MIN_PX, maxFontPx)}>
+<div class="place" style:align-content="safe {align}" {@attach fitFontSize(MIN_PX, maxFontPx)}>
   <div>{@render children()}</div>
 </div>
 

@@ -23,9 +23,9 @@
   const { drawing, description } = $derived.by(() => {
     void contents;
     return untrack(() => {
-      const setting = { cast, seenBy, isLive };
+      const context = { cast, seenBy, isLive };
       return {
-        drawing: frame === 'phone' ? layOutForPhone(panels, setting) : layOut(panels, frame, setting),
+        drawing: frame === 'phone' ? layOutForPhone(panels, context) : layOut(panels, frame, context),
         description: panels.map((panel) => describePanel(panel, cast)).join(' '),
       };
     });

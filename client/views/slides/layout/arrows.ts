@@ -3,7 +3,7 @@ import { canSee, hasArrived } from '#src/room/slides/view.ts';
 import { arrowPaths } from '../../marks/arrow.ts';
 import { distance, type Point } from '../../marks/geometry.ts';
 import { boxAround, type Piece, roundSign, signPiece, THING_PX, thingPiece } from './pieces.ts';
-import type { Detail, Setting, Sheet } from './sheet.ts';
+import type { Detail, LayoutContext, Sheet } from './sheet.ts';
 
 /** Draws messages, on a stage and in a time diagram alike. */
 
@@ -36,9 +36,9 @@ export function trackBetween(from: Point, to: Point, bend = 0): Point[] {
 export const pathThrough = (points: readonly Point[]): string =>
   points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x.toFixed(1)} ${y.toFixed(1)}`).join('');
 
-export function drawArrows(sheet: Sheet, routes: readonly Route[], detail: Detail, setting: Setting): void {
+export function drawArrows(sheet: Sheet, routes: readonly Route[], detail: Detail, context: LayoutContext): void {
   const drawable = routes.filter(({ track }) => track.length * STEP_PX > 2 * HEAD_PX);
-  if (!setting.isLive) sheet.clashCount += routes.length - drawable.length;
+  if (!context.isLive) sheet.clashCount += routes.length - drawable.length;
   for (const { track } of drawable) sheet.tracks.push(track);
   const ways = drawable.map((route) => drawLine(sheet, route));
   const isRepeat = ({ arrow }: Route, i: number) =>
@@ -51,12 +51,12 @@ export function drawArrows(sheet: Sheet, routes: readonly Route[], detail: Detai
   things.sort((a, b) => rankOf(a) - rankOf(b));
   const drawn = new Set<string>();
   for (const thing of things)
-    if (thing.arrow.carries.text ?? thing.arrow.carries.sign ?? !setting.isDense)
-      if (drawThing(sheet, thing, detail, setting)) drawn.add(JSON.stringify(thing.arrow.carries.text));
+    if (thing.arrow.carries.text ?? thing.arrow.carries.sign ?? !context.isDense)
+      if (drawThing(sheet, thing, detail, context)) drawn.add(JSON.stringify(thing.arrow.carries.text));
   // In a dense diagram, a label may have found no room on any of its arrows. It's then put beside one.
-  for (const { arrow, way } of setting.isDense ? things : []) {
+  for (const { arrow, way } of context.isDense ? things : []) {
     const label = JSON.stringify(arrow.carries.text);
-    if (arrow.carries.text && !drawn.has(label) && drawBeside(sheet, thingPiece(arrow.carries, setting.cast), way))
+    if (arrow.carries.text && !drawn.has(label) && drawBeside(sheet, thingPiece(arrow.carries, context.cast), way))
       drawn.add(label);
   }
   drawable.forEach((route, i) => drawChoice(sheet, route, ways[i]!));
@@ -126,9 +126,9 @@ function drawThing(
   sheet: Sheet,
   { arrow, track, way, isOptional }: Route & { readonly way: readonly Point[]; readonly isOptional: boolean },
   detail: Detail,
-  setting: Setting,
+  context: LayoutContext,
 ): boolean {
-  const { cast, seenBy, isLive, isDense } = setting;
+  const { cast, seenBy, isLive, isDense } = context;
   const centres = THING_SHARES.map((share) => way[Math.floor(share * way.length)]!);
   const end = way.at(-1)!;
   /** A thing mustn't cover its arrow's head. */

@@ -1,7 +1,7 @@
 import type { ChartPicture } from '#src/room/slides/slide.ts';
 import { pathThrough } from './arrows.ts';
 import { boxAround, GAP_PX, LINE_PX, shownText, textPiece, THING_PX, thingPiece } from './pieces.ts';
-import { placesAround, type Setting, type Sheet } from './sheet.ts';
+import { placesAround, type LayoutContext, type Sheet } from './sheet.ts';
 
 /** Lays out a chart. Bars were measured, and a dashed line is theory. */
 
@@ -16,7 +16,7 @@ function ticksUpTo(max: number): number[] {
   return Array.from({ length: Math.ceil(limit / step) + 1 }, (_, i) => i * step);
 }
 
-export function drawChart(sheet: Sheet, { x, y, series, notes }: ChartPicture, { cast }: Setting): void {
+export function drawChart(sheet: Sheet, { x, y, series, notes }: ChartPicture, { cast }: LayoutContext): void {
   const { box } = sheet;
   const [xTicks, yTicks] = [ticksUpTo(x.max), ticksUpTo(y.max)];
   const [xMax, yMax] = [xTicks.at(-1)!, yTicks.at(-1)!];

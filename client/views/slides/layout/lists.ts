@@ -13,7 +13,7 @@ import {
   thingPiece,
   enlarged,
 } from './pieces.ts';
-import { grown, type Setting, type Sheet } from './sheet.ts';
+import { grown, type LayoutContext, type Sheet } from './sheet.ts';
 
 /** Lays out lists side by side. If a list is too long, its things lose their faces, and then the last are only counted. */
 
@@ -26,7 +26,7 @@ const SHORT_LIST = { maxLength: 4, maxScale: 1.4 };
 /** Things this narrow, such as dots, are only there to be counted. They get the first scale at which all lists fit. */
 const TOKENS = { maxWidthPx: 1.5 * THING_PX, scales: [1.75, 1.5, 1.25, 1] };
 
-export function drawLists(sheet: Sheet, { lists, between }: ListsPicture, { cast }: Setting): void {
+export function drawLists(sheet: Sheet, { lists, between }: ListsPicture, { cast }: LayoutContext): void {
   const { box } = sheet;
   const betweenPx = between ? BETWEEN_PX - PADDING_PX : 0;
   const stepPx = (widthOf(box) - betweenPx + PADDING_PX) / lists.length;

@@ -17,7 +17,7 @@ import {
   textPiece,
   thingPiece,
 } from './pieces.ts';
-import { type Detail, grown, type Setting, Sheet } from './sheet.ts';
+import { type Detail, grown, type LayoutContext, Sheet } from './sheet.ts';
 import { drawRing } from './ring.ts';
 import { drawStage } from './stage.ts';
 import { drawTally } from './tally.ts';
@@ -94,15 +94,15 @@ const liveDetailsFor = ({ height }: Size, panels: readonly Panel[]) => {
 export const titleOf = ({ title, isImagined }: Panel): Words | undefined =>
   isImagined ? say`What if: ${title ?? []}` : title;
 
-function drawPanel(panel: Panel, box: Box, detail: Detail, setting: Setting): Omit<Drawing, keyof Size> {
+function drawPanel(panel: Panel, box: Box, detail: Detail, context: LayoutContext): Omit<Drawing, keyof Size> {
   const { picture, isImagined, verdict } = panel;
   const frame = new Sheet(box);
   const inner = { ...grown(box, -PADDING_PX) };
   const paint = isImagined ? ({ stroke: 'muted', isDashed: true } as const) : ({ fill: 'panel' } as const);
   frame.ground.push({ kind: 'box', box: grown(box, -1), radius: 16, ...paint });
   const linesFor = (words: Words) => {
-    const text = shownText(words, setting.cast);
-    return setting.wrapsCaptions ? linesOf(text, widthOf(inner) - CAPTION_MARGIN_PX) : [text];
+    const text = shownText(words, context.cast);
+    return context.wrapsCaptions ? linesOf(text, widthOf(inner) - CAPTION_MARGIN_PX) : [text];
   };
   const title = titleOf(panel);
   for (const line of title ? linesFor(title) : []) {
@@ -124,16 +124,16 @@ function drawPanel(panel: Panel, box: Box, detail: Detail, setting: Setting): Om
     inner.bottom -= height;
   }
   const sheet = new Sheet(inner);
-  if (picture.kind === 'stage') drawStage(sheet, picture, detail, setting);
-  else if (picture.kind === 'time') drawTime(sheet, picture, detail, setting);
-  else if (picture.kind === 'chart') drawChart(sheet, picture, setting);
-  else if (picture.kind === 'ring') drawRing(sheet, picture, setting);
-  else if (picture.kind === 'spread') drawSpread(sheet, picture, setting);
-  else if (picture.kind === 'vectors') drawVectors(sheet, picture, setting);
-  else if (picture.kind === 'seats') drawSeats(sheet, picture, detail, setting);
-  else if (picture.kind === 'lists') drawLists(sheet, picture, setting);
-  else if (picture.kind === 'places') drawPlaces(sheet, picture, setting);
-  else drawTally(sheet, picture, detail, setting);
+  if (picture.kind === 'stage') drawStage(sheet, picture, detail, context);
+  else if (picture.kind === 'time') drawTime(sheet, picture, detail, context);
+  else if (picture.kind === 'chart') drawChart(sheet, picture, context);
+  else if (picture.kind === 'ring') drawRing(sheet, picture, context);
+  else if (picture.kind === 'spread') drawSpread(sheet, picture, context);
+  else if (picture.kind === 'vectors') drawVectors(sheet, picture, context);
+  else if (picture.kind === 'seats') drawSeats(sheet, picture, detail, context);
+  else if (picture.kind === 'lists') drawLists(sheet, picture, context);
+  else if (picture.kind === 'places') drawPlaces(sheet, picture, context);
+  else drawTally(sheet, picture, detail, context);
   return { marks: [...frame.marks, ...sheet.marks], clashCount: frame.clashCount + sheet.clashCount };
 }
 
@@ -155,10 +155,10 @@ const isLow = ({ picture }: Panel) =>
 export function layOut(
   panels: readonly Panel[],
   size: Size,
-  setting: Setting,
+  context: LayoutContext,
   isStacked = panels.every(isLow),
 ): Drawing {
-  const areAlike = setting.seenBy !== undefined && looksTheSame(panels, setting.seenBy);
+  const areAlike = context.seenBy !== undefined && looksTheSame(panels, context.seenBy);
   const gap = areAlike ? EQUAL_SIGN_PX - 2 * PADDING_PX : PANEL_GAP_PX;
   const step = ((isStacked ? size.height : size.width) + gap) / panels.length;
   const boxOf = (i: number): Box =>
@@ -166,8 +166,8 @@ export function layOut(
       ? { left: 0, right: size.width, top: i * step, bottom: (i + 1) * step - gap }
       : { top: 0, bottom: size.height, left: i * step, right: (i + 1) * step - gap };
   const equalSign = roundSign('equal', 'text', { fill: 'light', stroke: 'text' }, EQUAL_SIGN_PX);
-  return bestOf(setting.isLive ? liveDetailsFor(size, panels) : DETAILS, (detail) => {
-    const drawn = panels.map((panel, i) => drawPanel(panel, boxOf(i), detail, setting));
+  return bestOf(context.isLive ? liveDetailsFor(size, panels) : DETAILS, (detail) => {
+    const drawn = panels.map((panel, i) => drawPanel(panel, boxOf(i), detail, context));
     return {
       ...size,
       marks: [
@@ -182,9 +182,9 @@ export function layOut(
 /** The narrower a drawing is, the larger a phone shows its words. */
 const PHONE_WIDTHS = [600, FRAMES.questionOnPhone.width, 720, 900, FRAMES.slide.width];
 
-export function layOutForPhone(panels: readonly Panel[], setting: Setting): Drawing {
+export function layOutForPhone(panels: readonly Panel[], context: LayoutContext): Drawing {
   const height = panels.length * FRAMES.slide.height * (panels.every(isLow) ? 0.6 : 1);
-  const wrapping = { ...setting, wrapsCaptions: true };
+  const wrapping = { ...context, wrapsCaptions: true };
   return bestOf(PHONE_WIDTHS, (width) => layOut(panels, { width, height }, wrapping, /* isStacked */ true));
 }
 

@@ -14,7 +14,7 @@ import {
   enlarged,
   textPiece,
 } from './pieces.ts';
-import { grown, type Setting, type Sheet } from './sheet.ts';
+import { grown, type LayoutContext, type Sheet } from './sheet.ts';
 
 /** Lays out open boxes, with arrows from the values that were written to them. Only a box's last value gets in. */
 
@@ -25,7 +25,7 @@ const WIDE_PLACE = { minPx: 400, scale: 1.6 };
 const ARROW_HEAD_PX = 18;
 const ROW_ARROW_PX = 40;
 
-export function drawPlaces(sheet: Sheet, { places }: PlacesPicture, { cast }: Setting): void {
+export function drawPlaces(sheet: Sheet, { places }: PlacesPicture, { cast }: LayoutContext): void {
   const written = places.filter((values) => values.length > 0);
   if (written.length === 1) drawOnePlace(sheet, written[0]!, cast);
   else drawRows(sheet, written, cast);

@@ -5,7 +5,7 @@ import { arrowPaths } from '../../marks/arrow.ts';
 import { pathThrough } from './arrows.ts';
 import type { Ink } from './marks.ts';
 import { boxAround, FONT_PX, GAP_PX, LINE_PX, row, shownText, textPiece } from './pieces.ts';
-import type { Setting, Sheet } from './sheet.ts';
+import type { LayoutContext, Sheet } from './sheet.ts';
 
 /** Lays out a hash ring. Labels stand in a column on each side, as near to their places as there's room. */
 
@@ -15,7 +15,7 @@ const KEY_INSET_PX = 22;
 const MAX_LARGE_PLACES = 30;
 const ARC_STEPS = 40;
 
-export function drawRing(sheet: Sheet, { places, keys, ranges }: RingPicture, { cast }: Setting): void {
+export function drawRing(sheet: Sheet, { places, keys, ranges }: RingPicture, { cast }: LayoutContext): void {
   const { box } = sheet;
   const centre = centreOf(box);
   const radius = Math.min(heightOf(box) / 2 - LINE_PX / 2, widthOf(box) / 2 - LABEL_PX);

@@ -12,7 +12,7 @@ export interface Detail {
   readonly isCompact?: true;
 }
 
-export interface Setting {
+export interface LayoutContext {
   readonly cast: Cast;
   /** What this node can see is lit. */
   readonly seenBy?: string | undefined;

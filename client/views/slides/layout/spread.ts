@@ -3,7 +3,7 @@ import { arrowPaths } from '../../marks/arrow.ts';
 import { type Box, centreOf, distance, heightOf, type Point, widthOf } from '../../marks/geometry.ts';
 import { pathThrough, trackBetween } from './arrows.ts';
 import { actorPiece, column, GAP_PX, LINE_PX, MIN_NAME_PX, namePiece, shownText, textPiece } from './pieces.ts';
-import type { Setting, Sheet } from './sheet.ts';
+import type { LayoutContext, Sheet } from './sheet.ts';
 
 /** Lays out the way of some news as a tree that grows to the right. Faces shrink until the whole class has room. */
 
@@ -16,15 +16,20 @@ const MIN_LIVE_COLUMNS = 6;
 /** Up to this many columns with headings, an empty one is drawn, too. */
 const MAX_HEADED_COLUMNS = 9;
 
-export function drawSpread(sheet: Sheet, picture: SpreadPicture, setting: Setting): void {
+export function drawSpread(sheet: Sheet, picture: SpreadPicture, context: LayoutContext): void {
   const { missed, columnName } = picture;
   const { box } = sheet;
   const edge = box.right - (missed ? Math.max(MISSED_BOX.minPx, MISSED_BOX.share * widthOf(box)) : 0);
-  drawTree(sheet, picture, { ...box, top: box.top + (columnName ? LINE_PX : 0), right: edge }, setting);
-  if (missed) drawMissed(sheet, missed, { ...box, left: edge + GAP_PX }, setting);
+  drawTree(sheet, picture, { ...box, top: box.top + (columnName ? LINE_PX : 0), right: edge }, context);
+  if (missed) drawMissed(sheet, missed, { ...box, left: edge + GAP_PX }, context);
 }
 
-function drawTree(sheet: Sheet, { reached, columnName }: SpreadPicture, box: Box, { cast, isLive }: Setting): void {
+function drawTree(
+  sheet: Sheet,
+  { reached, columnName }: SpreadPicture,
+  box: Box,
+  { cast, isLive }: LayoutContext,
+): void {
   const used = [...new Set(reached.map(({ hops }) => hops))].sort((a, b) => a - b);
   const allCount = (used.at(-1) ?? 0) + 1;
   const hopCounts = columnName && allCount <= MAX_HEADED_COLUMNS ? [...Array(allCount).keys()] : used;
@@ -110,7 +115,7 @@ function drawMissed(
   sheet: Sheet,
   { label, actors }: NonNullable<SpreadPicture['missed']>,
   box: Box,
-  { cast }: Setting,
+  { cast }: LayoutContext,
 ): void {
   sheet.ground.push({ kind: 'box', box, radius: 14, fill: 'paper', stroke: 'faint' });
   const { bottom: top } = sheet.put(textPiece(shownText(label, cast)), {

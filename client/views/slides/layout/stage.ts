@@ -21,7 +21,7 @@ import {
   thingPiece,
   MIN_NAME_PX,
 } from './pieces.ts';
-import { boundsOf, type Detail, grown, placesAround, type Setting, type Sheet } from './sheet.ts';
+import { boundsOf, type Detail, grown, placesAround, type LayoutContext, type Sheet } from './sheet.ts';
 
 /** Lays out a stage. Messages run between its rows, so each actor's caption stands on the side that faces away. */
 
@@ -44,21 +44,21 @@ const MAX_QUEUE_PLACE_PX = 64;
 /** Room in front of a queue, for a caller and its message. */
 const CALLER_PX = 280;
 
-export function drawStage(sheet: Sheet, picture: StagePicture, detail: Detail, setting: Setting): void {
-  const placed = placeActors(sheet, picture, detail, setting);
+export function drawStage(sheet: Sheet, picture: StagePicture, detail: Detail, context: LayoutContext): void {
+  const placed = placeActors(sheet, picture, detail, context);
   const wallX = drawWall(sheet, picture, placed);
-  drawHulls(sheet, picture, placed, setting.cast);
+  drawHulls(sheet, picture, placed, context.cast);
   const routes = picture.arrows.flatMap((arrow) => routeOf(arrow, picture.arrows, placed, wallX) ?? []);
-  drawArrows(sheet, routes, detail, setting);
+  drawArrows(sheet, routes, detail, context);
   for (const each of placed) {
-    const bubble = drawThought(sheet, each, setting);
-    if (each.actor.id !== setting.seenBy) continue;
+    const bubble = drawThought(sheet, each, context);
+    if (each.actor.id !== context.seenBy) continue;
     sheet.light(each.bounds);
     if (bubble) sheet.light(bubble);
   }
 }
 
-function captionOf(actor: Actor, maxWidth: number, detail: Detail, { cast }: Setting): Piece {
+function captionOf(actor: Actor, maxWidth: number, detail: Detail, { cast }: LayoutContext): Piece {
   const name = maxWidth >= MIN_NAME_PX ? namePiece(actor, cast, maxWidth) : null;
   const role = actor.role && textPiece(shownText(actor.role, cast), { ink: name ? 'muted' : 'text' });
   const holds = (actor.holds ?? []).filter(({ sign }) => !detail.isCompact || !sign);
@@ -82,7 +82,12 @@ function drawBadge(sheet: Sheet, { holds = [] }: Actor, body: Box): void {
   sheet.pieces.push(...badge.at({ x: body.right, y: body.bottom - LINE_PX / 3 }));
 }
 
-function placeActors(sheet: Sheet, { rows, hulls = [] }: StagePicture, detail: Detail, setting: Setting): Placed[] {
+function placeActors(
+  sheet: Sheet,
+  { rows, hulls = [] }: StagePicture,
+  detail: Detail,
+  context: LayoutContext,
+): Placed[] {
   const { radius } = detail;
   const box =
     hulls.length > 0
@@ -96,10 +101,10 @@ function placeActors(sheet: Sheet, { rows, hulls = [] }: StagePicture, detail: D
     const besidePx = spacing / 2 - radius - 2 * GAP_PX;
     const isBeside = !isLast && actors.length <= 2 && (besidePx >= MIN_NAME_PX || detail.isCompact);
     const maxWidth = isBeside ? besidePx : spacing - GAP_PX - (hulls.length > 0 ? HULL_MARGIN_PX : 0);
-    const captions = actors.map((actor) => captionOf(actor, maxWidth, detail, setting));
+    const captions = actors.map((actor) => captionOf(actor, maxWidth, detail, context));
     const crownPx = actors.some(({ leads }) => leads) ? 0.45 * radius : 0.2 * radius;
     // While a round runs, room for a name and a thing is kept, so that an actor stays in place when it gets something.
-    const keptPx = setting.isLive && isLast ? LINE_PX + (detail.isCompact ? 0 : THING_PX + 2) : 0;
+    const keptPx = context.isLive && isLast ? LINE_PX + (detail.isCompact ? 0 : THING_PX + 2) : 0;
     const captionPx = GAP_PX + Math.max(keptPx, ...captions.map(({ height }) => height));
     const lowest = box.bottom - captionPx - radius - (hulls.length > 0 ? THING_PX + HULL_MARGIN_PX : 0);
     const highest = box.top + radius + crownPx + (isBeside ? 0 : captionPx);
@@ -110,13 +115,13 @@ function placeActors(sheet: Sheet, { rows, hulls = [] }: StagePicture, detail: D
       // A queue takes all the room between its row's ends.
       const atEnd = i === 0 ? box.left + marginPx : box.right - marginPx;
       const centre = { x: hasQueueInRow ? atEnd : middle.x + (i - (actors.length - 1) / 2) * spacing, y };
-      const body = sheet.put(actorPiece(actor, setting.cast, radius), centre);
+      const body = sheet.put(actorPiece(actor, context.cast, radius), centre);
       if (detail.isCompact) drawBadge(sheet, actor, body);
       const around = placesAround(body, caption, GAP_PX);
       const beside = placesAround(body, caption, 2 * GAP_PX)[centre.x < middle.x - 1 ? 'left' : 'right'];
       const above = { x: centre.x, y: around.above[0]!.y - crownPx };
       const captionBox = sheet.put(caption, ...(isLast ? [around.below[0]!] : isBeside ? beside : [above]));
-      const queue = drawQueue(sheet, actor, body, hasQueueInRow ? CALLER_PX : 0, setting.cast);
+      const queue = drawQueue(sheet, actor, body, hasQueueInRow ? CALLER_PX : 0, context.cast);
       return {
         actor,
         centre,
@@ -222,7 +227,7 @@ function routeOf(arrow: Arrow, all: readonly Arrow[], placed: readonly Placed[],
 const BUBBLE_WIDTHS_PX = [300, 200, 140, 100];
 const BUBBLE_GAP_PX = 24;
 
-function drawThought(sheet: Sheet, { actor, body, centre }: Placed, { cast, isLive }: Setting): Box | null {
+function drawThought(sheet: Sheet, { actor, body, centre }: Placed, { cast, isLive }: LayoutContext): Box | null {
   const { thinks } = actor;
   if (!thinks) return null;
   const options = BUBBLE_WIDTHS_PX.map((width) => {

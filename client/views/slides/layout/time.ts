@@ -18,7 +18,7 @@ import {
   thingPiece,
   boxAround,
 } from './pieces.ts';
-import { boundsOf, type Detail, type Setting, type Sheet, placesAround } from './sheet.ts';
+import { boundsOf, type Detail, type LayoutContext, type Sheet, placesAround } from './sheet.ts';
 
 /**
  * Lays out a time diagram: on a slide, under ‘What if …?’, in a puzzle or in an editor. Only a class's whole trace has too
@@ -62,10 +62,10 @@ export function drawTime(
   sheet: Sheet,
   { lanes, arrows, until, cut, walls = [], ticks }: TimePicture,
   detail: Detail,
-  setting: Setting,
+  context: LayoutContext,
 ): void {
   const { box } = sheet;
-  const { cast, seenBy, isDense } = setting;
+  const { cast, seenBy, isDense } = context;
   const { radius } = detail;
   const names = lanes.map(({ actor }) => {
     const [name, role] = [namePiece(actor, cast, MAX_NAME_PX), shownText(actor.role ?? [], cast)];
@@ -156,7 +156,7 @@ export function drawTime(
     const { above, below } = placesAround(place, piece, 0);
     putIfFree(sheet, piece, [...below, ...above]);
   }
-  drawArrows(sheet, routes, detail, setting);
+  drawArrows(sheet, routes, detail, context);
   if (cut && cutTrack.length > 0) {
     const label = thingPiece({ text: cut.label }, cast);
     const centres = CUT_LABEL_SHARES.map((share) => cutTrack[Math.floor(share * cutTrack.length)]!);

@@ -13,7 +13,7 @@ import {
   type Size,
   textPiece,
 } from './pieces.ts';
-import type { Setting, Sheet } from './sheet.ts';
+import type { LayoutContext, Sheet } from './sheet.ts';
 
 /** Lays out vectors. */
 
@@ -24,7 +24,7 @@ const LABEL_SHARE = 0.36;
 export function drawVectors(
   sheet: Sheet,
   { counting, writers, rows, isCompared }: VectorsPicture,
-  { cast }: Setting,
+  { cast }: LayoutContext,
 ): void {
   const { box } = sheet;
   const width = Math.min(MAX_WIDTH_PX, widthOf(box));

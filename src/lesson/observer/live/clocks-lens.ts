@@ -2,7 +2,7 @@ import type { NodeId } from '../../../node/vocabulary.ts';
 import { vectorByNode } from '../../../protocols/board/shared-list.ts';
 import { hasSeenEdit } from '../../../protocols/merge/edit.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
-import { type Addition, areConcurrent, type ClassFacts, hopTo, waitingAtWalls, wayBack } from './class-facts.ts';
+import { type Addition, areConcurrent, type LiveFacts, hopTo, waitingAtWalls, wayBack } from './live-facts.ts';
 import { type LensView, named, SHARED_WORDS, type VectorsPanel } from './live-view.ts';
 
 /** The lens ‘Clocks’ compares the vector clocks of two things, and colours each node by the one that it got first. */
@@ -16,7 +16,7 @@ const MAX_ROWS = 4;
  * The thing to compare with is a concurrent one if there is any, also if that's reported later, as when two students tap
  * at once. In a split class, it's from another partition. Otherwise it's the one before, by another author.
  */
-function pairWith({ additions, partitions }: ClassFacts, followed: Addition): Pair | undefined {
+function pairWith({ additions, partitions }: LiveFacts, followed: Addition): Pair | undefined {
   const index = additions.findIndex(({ edit }) => edit === followed.edit);
   const isByOther = ({ thing }: Addition) => thing.by !== followed.thing.by;
   const [earlier, later] = [additions.slice(0, index).filter(isByOther), additions.slice(index + 1).filter(isByOther)];
@@ -28,7 +28,7 @@ function pairWith({ additions, partitions }: ClassFacts, followed: Addition): Pa
   return other && (earlier.includes(other) ? [other, followed] : [followed, other]);
 }
 
-export function clocksLens(facts: ClassFacts, followed: Addition | undefined): LensView {
+export function clocksLens(facts: LiveFacts, followed: Addition | undefined): LensView {
   const pair = followed && pairWith(facts, followed);
   const { unit, doIt } = SHARED_WORDS[facts.activity.shares];
   if (pair === undefined)
@@ -65,7 +65,7 @@ export function clocksLens(facts: ClassFacts, followed: Addition | undefined): L
   };
 }
 
-function whyConcurrent(facts: ClassFacts, [a, b]: Pair): Words {
+function whyConcurrent(facts: LiveFacts, [a, b]: Pair): Words {
   const { done } = SHARED_WORDS[facts.activity.shares];
   return facts.gapBetween(a.edit, b.edit).kind === 'partition'
     ? say`they were ${[done]} on two sides of a partition`
@@ -73,7 +73,7 @@ function whyConcurrent(facts: ClassFacts, [a, b]: Pair): Words {
 }
 
 /** The index of the thing that this node got first. Null if it has neither, or if this page doesn't know. */
-function firstAt(facts: ClassFacts, id: NodeId, [a, b]: Pair): number | null {
+function firstAt(facts: LiveFacts, id: NodeId, [a, b]: Pair): number | null {
   const [hasA, hasB] = [facts.has(id, a.edit), facts.has(id, b.edit)];
   if (!hasA || !hasB) return hasA ? 0 : hasB ? 1 : null;
   if (hasSeenEdit(b.edit.seen, a.edit) || id === a.thing.by) return 0;
@@ -83,7 +83,7 @@ function firstAt(facts: ClassFacts, id: NodeId, [a, b]: Pair): number | null {
 }
 
 /** The authors' entries decide the verdict, so they come first. Then come those that differ. */
-function rowsOf({ activity }: ClassFacts, [a, b]: Pair): Pick<VectorsPanel, 'rows' | 'otherRowCount'> {
+function rowsOf({ activity }: LiveFacts, [a, b]: Pair): Pick<VectorsPanel, 'rows' | 'otherRowCount'> {
   const [ofA, ofB] = [vectorByNode(a.edit.seen), vectorByNode(b.edit.seen)];
   const counting = Object.keys({ ...ofA, ...ofB }) as NodeId[];
   const differing = counting.filter((id) => ofA[id] !== ofB[id]);

@@ -2,11 +2,11 @@ import type { NodeId } from '../../../node/vocabulary.ts';
 import { isNodeDown } from '../../../room/live/seating.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { counted } from '../../lab-kit/wording.ts';
-import { type Addition, type ClassFacts, frontierOf, hopTo, waitingAtWalls, wayBack } from './class-facts.ts';
+import { type Addition, type LiveFacts, frontierOf, hopTo, waitingAtWalls, wayBack } from './live-facts.ts';
 import { type LensView, named, SHARED_WORDS } from './live-view.ts';
 
 /** The lens ‘Gossip’ follows one thing from node to node. */
-export function gossipLens(facts: ClassFacts, followed: Addition | undefined): LensView {
+export function gossipLens(facts: LiveFacts, followed: Addition | undefined): LensView {
   const { shares } = facts.activity;
   if (followed === undefined)
     return {
@@ -33,7 +33,7 @@ export function gossipLens(facts: ClassFacts, followed: Addition | undefined): L
   };
 }
 
-function sentenceOf(facts: ClassFacts, { edit, thing }: Addition, holders: readonly NodeId[]): Words {
+function sentenceOf(facts: LiveFacts, { edit, thing }: Addition, holders: readonly NodeId[]): Words {
   const { activity } = facts;
   const awake = facts.partitions.flat();
   const arrivals = holders.flatMap((id) => facts.arrivalOf(id, edit) ?? []).sort((a, b) => a.at - b.at);

@@ -3,7 +3,7 @@ import type { Standing } from '../../../protocols/raft/grid/standing.ts';
 import { majorityOf } from '../../../protocols/raft/roles.ts';
 import { isNodeDown } from '../../../room/live/seating.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
-import type { ClassFacts } from './class-facts.ts';
+import type { LiveFacts } from './live-facts.ts';
 import type { Camp, LensView } from './live-view.ts';
 
 /** The lens ‘Leader’ shows each leader and candidate with those who follow it, and the quorum that is in force there. */
@@ -28,7 +28,7 @@ interface Electorate {
   readonly presentCount: number;
 }
 
-export function leaderLens(facts: ClassFacts): LensView {
+export function leaderLens(facts: LiveFacts): LensView {
   const { timeoutMs } = facts.activity.election;
   const isOverdue = ({ waitedMs }: Voice) => waitedMs > OVERDUE_SHARE * timeoutMs;
   const electorates = facts.partitions.flatMap((ids) => electorateOf(facts, ids) ?? []);
@@ -58,7 +58,7 @@ export function leaderLens(facts: ClassFacts): LensView {
   };
 }
 
-function electorateOf({ standingOf, now }: ClassFacts, ids: readonly NodeId[]): Electorate | null {
+function electorateOf({ standingOf, now }: LiveFacts, ids: readonly NodeId[]): Electorate | null {
   const voices = ids.flatMap((id) => {
     const report = standingOf(id);
     return report ? { ...report.standing, id, waitedMs: now - report.at } : [];
@@ -102,7 +102,7 @@ const rankOf = ({ role, tone }: Camp) => (role === 'candidate' ? (tone === 'blue
 const byImportance = (a: Camp, b: Camp) => rankOf(a) - rankOf(b) || b.count - a.count || b.term - a.term;
 
 function sentenceOf(
-  { activity, partitions, twoLeaders }: ClassFacts,
+  { activity, partitions, twoLeaders }: LiveFacts,
   electorates: readonly Electorate[],
   camps: readonly Camp[],
 ): Words {

@@ -39,7 +39,7 @@ export interface LensView {
   readonly waiting?: readonly Hop[];
   readonly regions?: readonly { readonly ids: readonly NodeId[]; readonly tone: Tone }[];
   /** Why last write wins has lost the newest of the things that it lacks. */
-  readonly conflict?: Conflict;
+  readonly conflict?: ShownConflict;
   readonly roles?: { readonly [id: NodeId]: Camp['role'] };
   /** The share of each election timeout that is left, at the nodes that follow nobody. */
   readonly timers?: { readonly [id: NodeId]: number };
@@ -53,15 +53,15 @@ export interface ShownThing extends Thing {
 }
 
 /** The list that ends with `winner` had the later timestamp, so it has replaced the one that ends with `loser`. */
-export interface Conflict {
+export interface ShownConflict {
   readonly loser: Thing;
   readonly winner: Thing;
-  readonly cause: Cause;
+  readonly cause: LossCause;
   /** Those of that time. Empty unless they're the cause. */
   readonly partitions: readonly (readonly NodeId[])[];
 }
 
-export type Cause = 'partition' | 'clock' | 'hops' | 'away' | 'unknown';
+export type LossCause = 'partition' | 'clock' | 'hops' | 'away' | 'unknown';
 
 export interface Hop {
   readonly from: NodeId;

@@ -10,7 +10,7 @@ import type { EngineFactory } from '../../../protocols/merge/engines.ts';
 import { GRID_RAFT, readStanding, type Standing } from '../../../protocols/raft/grid/standing.ts';
 import type { Lens, LiveClass } from '../../../room/live/live-class.ts';
 import { partitionsOf } from '../../../room/live/seating.ts';
-import { type Addition, type ClassFacts, type Gap, isOldNews, type SeenArrival } from './class-facts.ts';
+import { type Addition, type LiveFacts, type Gap, isOldNews, type SeenArrival } from './live-facts.ts';
 import { clocksLens } from './clocks-lens.ts';
 import { gossipLens } from './gossip-lens.ts';
 import { leaderLens } from './leader-lens.ts';
@@ -97,7 +97,7 @@ export class LiveWatch {
     return { ...this.#lensView(facts), activity, standings, twoLeaders: facts.twoLeaders };
   }
 
-  #lensView(facts: ClassFacts): LensView {
+  #lensView(facts: LiveFacts): LensView {
     switch (facts.activity.lens) {
       case 'gossip':
         return gossipLens(facts, this.#followed(facts));
@@ -111,7 +111,7 @@ export class LiveWatch {
   }
 
   /** A lens stays with its thing until that's old news. Otherwise a busy class would never see one arrive. */
-  #followed(facts: ClassFacts): Addition | undefined {
+  #followed(facts: LiveFacts): Addition | undefined {
     const [list, { lens }, newest] = [this.#list!, facts.activity, facts.additions.at(-1)];
     const followed = list.followed?.lens === lens ? list.followed : null;
     if (
@@ -143,7 +143,7 @@ export class LiveWatch {
     if (this.#leaders.size > MAX_REMEMBERED_TERMS) this.#leaders.delete(this.#leaders.keys().next().value!);
   }
 
-  #factsOf({ activity, edition, now, isReplay }: LiveMoment): ClassFacts {
+  #factsOf({ activity, edition, now, isReplay }: LiveMoment): LiveFacts {
     const [board, engine, until] = [this.#boards.edition(edition), this.#engine, isReplay ? now : Infinity];
     board.log.dropForked();
     const { records } = board.log.signed.edits;

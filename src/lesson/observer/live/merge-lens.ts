@@ -8,10 +8,10 @@ import { placeOf } from '../../../room/live/seating.ts';
 import type { Tone } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { counted, listed } from '../../lab-kit/wording.ts';
-import { type Addition, areConcurrent, type ClassFacts } from './class-facts.ts';
+import { type Addition, areConcurrent, type LiveFacts } from './live-facts.ts';
 import {
-  type Cause,
-  type Conflict,
+  type LossCause,
+  type ShownConflict,
   type LensView,
   type ReplicasPanel,
   SHARED_WORDS,
@@ -35,7 +35,7 @@ interface Side {
   readonly seen: VersionVector;
 }
 
-export function mergeLens(facts: ClassFacts): LensView {
+export function mergeLens(facts: LiveFacts): LensView {
   const [largest = { ids: [], seen: new Map() }, ...others] = facts.partitions.map((ids): Side => ({
     ids,
     seen: facts.seenBy(ids),
@@ -54,7 +54,7 @@ export function mergeLens(facts: ClassFacts): LensView {
 const leftEdgeOf = ({ seats }: LiveClass, ids: readonly NodeId[]) =>
   Math.min(...seats.flatMap(({ id }, seat) => (ids.includes(id) ? placeOf(seat).column : [])));
 
-function splitView({ activity, additions, partitions, text }: ClassFacts, apart: readonly Side[]): LensView {
+function splitView({ activity, additions, partitions, text }: LiveFacts, apart: readonly Side[]): LensView {
   const shown = apart
     .slice(0, MAX_SHOWN_SIDES)
     .sort((a, b) => leftEdgeOf(activity, a.ids) - leftEdgeOf(activity, b.ids));
@@ -92,7 +92,7 @@ function splitView({ activity, additions, partitions, text }: ClassFacts, apart:
   };
 }
 
-function mergedTextView(facts: ClassFacts, side: Side): LensView {
+function mergedTextView(facts: LiveFacts, side: Side): LensView {
   const additions = facts.additions.filter(({ edit }) => hasSeenEdit(side.seen, edit));
   const losses = lossesAmong(facts, additions, keptByLastWrite(additions));
   const { activity, text } = facts;
@@ -118,7 +118,7 @@ function keptByLastWrite(additions: readonly Addition[]): ReadonlySet<EditId> {
   return new Set(chain.map(({ thing }) => thing.id));
 }
 
-function mergedListView(facts: ClassFacts, { ids, seen }: Side): LensView {
+function mergedListView(facts: LiveFacts, { ids, seen }: Side): LensView {
   const additions = facts.additions.filter(({ edit }) => hasSeenEdit(seen, edit));
   const things = additions.map(({ thing }) => thing);
   const losses = lossesAmong(facts, additions, facts.replicaAfter('lww', seen) ?? new Set());
@@ -140,7 +140,7 @@ function mergedListView(facts: ClassFacts, { ids, seen }: Side): LensView {
     upToDateCount: ids.filter((id) => lastOfEach.every((edit) => facts.has(id, edit))).length,
     nodeCount: ids.length,
   };
-  const conflict: Conflict | undefined = newestLoss?.winner && {
+  const conflict: ShownConflict | undefined = newestLoss?.winner && {
     loser: newestLoss.thing,
     winner: newestLoss.winner.thing,
     cause: newestLoss.cause,
@@ -161,7 +161,7 @@ function mergedListView(facts: ClassFacts, { ids, seen }: Side): LensView {
 }
 
 /** Colours the things that the loser's side and the winner's have added without hearing of the other. */
-function rivalsOf({ activity }: ClassFacts, additions: readonly Addition[], loss: Loss, winner: Addition) {
+function rivalsOf({ activity }: LiveFacts, additions: readonly Addition[], loss: Loss, winner: Addition) {
   const sideOf = ({ thing: { by } }: Addition) => loss.partitions.find((ids) => ids.includes(by)) ?? [by];
   const [losers, winners] = [sideOf(loss), sideOf(winner)];
   const isLoserLeft = leftEdgeOf(activity, losers) <= leftEdgeOf(activity, winners);
@@ -179,7 +179,7 @@ const newestOfEachAuthor = (things: readonly ShownThing[]): ShownThing[] => [
   ...new Map(things.map((thing) => [thing.by, thing])).values(),
 ];
 
-const CAUSES: { readonly [Name in Cause]: string } = {
+const CAUSES: { readonly [Name in LossCause]: string } = {
   partition: 'to a partition',
   clock: 'to a wrong clock',
   hops: 'to slow gossip',
@@ -191,12 +191,12 @@ const CAUSES: { readonly [Name in Cause]: string } = {
 const MAX_NAMED_CAUSES = 2;
 
 /** A thing that last write wins lacks. */
-interface Loss extends Addition, Pick<Conflict, 'cause' | 'partitions'> {
+interface Loss extends Addition, Pick<ShownConflict, 'cause' | 'partitions'> {
   /** The write that has beaten it. Only a liar's edit loses to none. */
   readonly winner?: Addition;
 }
 
-function lossesAmong(facts: ClassFacts, additions: readonly Addition[], replica: ReadonlySet<EditId>): Loss[] {
+function lossesAmong(facts: LiveFacts, additions: readonly Addition[], replica: ReadonlySet<EditId>): Loss[] {
   const kept = additions.filter(({ thing }) => replica.has(thing.id)).sort(byTimestamp);
   return additions.filter(({ thing }) => !replica.has(thing.id)).map((lost) => explain(facts, lost, kept));
 }
@@ -205,7 +205,7 @@ function lossOf(losses: readonly Loss[], unit: string): Words {
   const causes = losses.map(({ cause }) => cause);
   if (causes.length === 0) return say`No writes were concurrent, so last write wins has lost nothing.`;
   const lost = counted(causes.length, unit);
-  const countOf = (cause: Cause) => causes.filter((each) => each === cause).length;
+  const countOf = (cause: LossCause) => causes.filter((each) => each === cause).length;
   // It names the causes of the newest losses, which are those in sight.
   const named = [...new Set(causes.toReversed())].slice(0, MAX_NAMED_CAUSES);
   if (named.length === 1) return say`Last write wins lost ${[`${lost} ${CAUSES[named[0]!]}`]}.`;
@@ -218,7 +218,7 @@ const byTimestamp = (a: Addition, b: Addition) =>
   compareTimestamps({ edit: a.edit, hybridTime: null }, { edit: b.edit, hybridTime: null });
 
 /** Each write appends to the list that its author had. So a lost thing was beaten by the next write that has stayed. */
-function explain(facts: ClassFacts, lost: Addition, keptByTimestamp: readonly Addition[]): Loss {
+function explain(facts: LiveFacts, lost: Addition, keptByTimestamp: readonly Addition[]): Loss {
   const next = firstIndexWhere(keptByTimestamp.length, (index) => byTimestamp(keptByTimestamp[index]!, lost) > 0);
   const winner = keptByTimestamp[next];
   // An honest author doesn't leave out the latest write that it has seen.

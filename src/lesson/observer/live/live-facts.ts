@@ -6,7 +6,7 @@ import type { LiveClass } from '../../../room/live/live-class.ts';
 import type { Hop, ShownThing, TextsPanel, TwoLeaders } from './live-view.ts';
 
 /** All that the lenses may know of the live class at one moment. It comes from signed edits and from the nodes' reports. */
-export interface ClassFacts {
+export interface LiveFacts {
   readonly activity: LiveClass;
   readonly now: Milliseconds;
   /** The nodes that are awake, in groups that can reach each other, the largest first. */
@@ -33,7 +33,7 @@ export interface ClassFacts {
 /** Only `hops`, or for some time a `partition`, or one of them was `away`. It's `unknown` if this page wasn't watching. */
 export type Gap =
   | { readonly kind: 'hops' | 'away' | 'unknown' }
-  | { readonly kind: 'partition'; readonly partitions: ClassFacts['partitions'] };
+  | { readonly kind: 'partition'; readonly partitions: LiveFacts['partitions'] };
 
 export interface Addition {
   readonly edit: Edit;
@@ -60,7 +60,7 @@ const FRESH_MS: Milliseconds = 1_000;
 export const areConcurrent = (a: Edit, b: Edit): boolean => !hasSeenEdit(a.seen, b) && !hasSeenEdit(b.seen, a);
 
 /** The links between a node that has the edit and one that hasn't. */
-export function frontierOf(facts: ClassFacts, edit: Edit) {
+export function frontierOf(facts: LiveFacts, edit: Edit) {
   return facts.activity.links.flatMap((link) => {
     const [a, b] = link.ends;
     if (facts.has(a, edit) === facts.has(b, edit)) return [];
@@ -68,25 +68,25 @@ export function frontierOf(facts: ClassFacts, edit: Edit) {
   });
 }
 
-export const isOnItsWay = (facts: ClassFacts, edit: Edit): boolean =>
+export const isOnItsWay = (facts: LiveFacts, edit: Edit): boolean =>
   frontierOf(facts, edit).some(({ link }) => link.state === 'open');
 
 /** Whether a lens that has shown this edit since then may go on to a newer one. */
-export function isOldNews(facts: ClassFacts, edit: Edit, shownSince: Milliseconds): boolean {
+export function isOldNews(facts: LiveFacts, edit: Edit, shownSince: Milliseconds): boolean {
   const arrivalTimes = facts.partitions.flat().map((id) => facts.arrivalOf(id, edit)?.at ?? -Infinity);
   const restingMs = facts.now - Math.max(shownSince, ...arrivalTimes);
   return restingMs > (isOnItsWay(facts, edit) ? STALLED_MS : READING_MS);
 }
 
 /** The message that has brought the edit to this node, if that's known. */
-export function hopTo(facts: ClassFacts, to: NodeId, edit: Edit, thing: ShownThing): Hop[] {
+export function hopTo(facts: LiveFacts, to: NodeId, edit: Edit, thing: ShownThing): Hop[] {
   const arrival = facts.arrivalOf(to, edit);
   if (arrival === null) return [];
   return [{ from: arrival.from, to, tone: thing.tone, ...(facts.now - arrival.at < FRESH_MS && { carries: thing }) }];
 }
 
 /** The nodes that the edit has come through, from this one back to its author, who is left out. Null if that isn't known. */
-export function wayBack(facts: ClassFacts, node: NodeId, edit: Edit): NodeId[] | null {
+export function wayBack(facts: LiveFacts, node: NodeId, edit: Edit): NodeId[] | null {
   const way: NodeId[] = [];
   for (let at = node; at !== edit.author.node;) {
     const arrival = facts.arrivalOf(at, edit);
@@ -97,7 +97,7 @@ export function wayBack(facts: ClassFacts, node: NodeId, edit: Edit): NodeId[] |
   return way;
 }
 
-export function waitingAtWalls(facts: ClassFacts, edit: Edit, thing: ShownThing): Hop[] {
+export function waitingAtWalls(facts: LiveFacts, edit: Edit, thing: ShownThing): Hop[] {
   return frontierOf(facts, edit).flatMap(({ link, from, to }) =>
     link.state === 'cut' ? { from, to, tone: thing.tone, carries: thing } : [],
   );

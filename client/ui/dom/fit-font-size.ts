@@ -4,7 +4,7 @@ import type { Attachment } from 'svelte/attachments';
  * Gives a box the largest font size at which its content fits into it, and again whenever the box or its content
  * changes size. The box must have one child, and a size that doesn't depend on that child.
  */
-export function fitText(minFontPx: number, maxFontPx: number): Attachment<HTMLElement> {
+export function fitFontSize(minFontPx: number, maxFontPx: number): Attachment<HTMLElement> {
   return (box) => {
     const content = box.firstElementChild as HTMLElement;
     function fit(): void {
