@@ -21,7 +21,6 @@
   {state}
   problem={null}
   onopen={() => {}}
-  onfetch={() => {}}
   oncontrol={(act) => {
     if (opened === null) return;
     act(opened.playback);

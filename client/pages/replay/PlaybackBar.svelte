@@ -19,7 +19,7 @@
   const { startTime, endTime } = $derived(recording.playback);
   /** The teacher's latest change to the room before this frame, such as a partition. */
   const { latestChange } = $derived(frame.classMoment);
-  const latestChangeText = $derived(latestChange === null ? '' : `The teacher ${latestChange.title}`);
+  const latestChangeText = $derived(latestChange === null ? '' : `The teacher ${latestChange}`);
   const recordedLabs = $derived(recording.activity?.labs ?? []);
   /** Where a time is on the track, as a CSS percentage. */
   const trackPosition = (timeMs: number): string =>

@@ -6,7 +6,7 @@ import { trueTime } from '../../platform/time/true-time.ts';
 import { Observer } from './observer.ts';
 import { Publisher } from '../publishing/publisher.ts';
 import { liveMoment, type ObservedMesh, type ClassMoment } from '#src/lesson/observer/class-moment.ts';
-import type { JoinPhase, ServerStatus } from '../connection/room-connection.ts';
+import type { JoinPhase } from '../connection/room-connection.ts';
 import type { LinkQueue } from '#src/lesson/observer/observed.ts';
 
 /**
@@ -43,7 +43,6 @@ export function classSnapshotOf<State extends StudentRoomState>(
 export interface WholeClassSnapshot extends ClassSnapshot {
   /** How far the observer has got in joining the room. */
   readonly phase: JoinPhase;
-  readonly server: ServerStatus;
   /** The students' names and texts that the teacher has hidden from the class. */
   readonly hidden: Hidden;
 }
@@ -78,8 +77,8 @@ export class WholeClassView {
   }
 
   #takeSnapshot(): WholeClassSnapshot {
-    const { phase, server, roomState } = this.#observer.roomConnection;
+    const { phase, roomState } = this.#observer.roomConnection;
     const { hidden } = roomState.choices;
-    return { phase, server, hidden, ...classSnapshotOf(this.#observer, this.#observer.observed()) };
+    return { phase, hidden, ...classSnapshotOf(this.#observer, this.#observer.observed()) };
   }
 }

@@ -95,11 +95,6 @@ export class Publisher {
     this.reschedule(0);
   }
 
-  /** Redraws without waiting for a frame, for a caller that reads the new snapshot at once. */
-  publishNow(): void {
-    if (!this.#isStopped) this.#tryToDraw();
-  }
-
   #drawInNextFrame(): void {
     this.#frameRequest = requestAnimationFrame(() => {
       this.#frameRequest = null;

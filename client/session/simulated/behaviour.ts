@@ -37,7 +37,6 @@ export interface StudentScreen {
   readonly mayPullPlugs: boolean;
   /** Whether a plug that a student has pulled is still out. */
   readonly isAnyPlugOut: boolean;
-  readonly otherNodeIds: readonly NodeId[];
 }
 
 /** What a simulated student can see and do on their phone. */

@@ -26,7 +26,6 @@ export abstract class NodeUser {
     const { live } = this.node;
     const { roomState, mesh } = roomConnection;
     const hasText = choices.live?.shares === 'text';
-    const otherNodes = () => mesh.members().filter(({ role }) => role === 'node');
     const [round, step] = [classLabOf(roomState.lesson)?.classRound, activity?.classStep];
     return {
       live:
@@ -52,12 +51,9 @@ export abstract class NodeUser {
       // To pull a node's plug is to take it off the network for a while.
       mayPullPlugs: mayPull(roomState),
       isAnyPlugOut: roomState.pulls.length > 0,
-      // Each student reads the screen several times a second, so the costly fields are getters.
+      // Each student reads the screen several times a second, so this costly field is a getter.
       get leader() {
         return (choices.live ? live?.leader : loadedConsensus?.elections.state().leader) ?? null;
-      },
-      get otherNodeIds() {
-        return otherNodes().map(({ id }) => id);
       },
     };
   }

@@ -17,8 +17,6 @@ import { questionOf, sampleSizeOf } from './sample-question.ts';
 export interface SampleRound {
   readonly slides: readonly Slide[];
   readonly cast: Cast;
-  /** The answer that the round has shown. */
-  readonly outcome: string | null;
 }
 
 /** Even in ‘Rumours’, three rounds of four make their point. */
@@ -37,8 +35,7 @@ export function sampleTeamRound(lab: TeamLab): SampleRound {
     if (!hasGroups(groups)) continue;
     const [seen, outcome] = [seenOf(groups), factsOf(lab, groups, settings).outcome];
     const makesPoint = questionOf(lab).right.includes(outcome) && showsItsCase(lab.slides, seen);
-    if (makesPoint || seed === MAX_SEEDS)
-      return { slides: slidesOf(lab, seen, imagineIn(lab)), cast: castOf(players), outcome };
+    if (makesPoint || seed === MAX_SEEDS) return { slides: slidesOf(lab, seen, imagineIn(lab)), cast: castOf(players) };
   }
   throw new Error(`None of ${MAX_SEEDS} simulated rounds of ‘${lab.title}’ had a result.`);
 }
@@ -48,5 +45,5 @@ export function* sampleClassRound(lab: ClassLab, crdts: Crdts, timeOf: TimeForma
   const { round, seen, players } = playClassRound(lab, sampleSizeOf(lab), THINGS);
   const merged = yield* new KeptReplays().merge(crdts, lab.comparedEdits(round, seen.edits));
   const facts = yield* lab.analyse(round, seen, merged);
-  return { slides: lab.tell(facts, timeOf), cast: castOf(players), outcome: facts.outcome };
+  return { slides: lab.tell(facts, timeOf), cast: castOf(players) };
 }

@@ -76,7 +76,6 @@ export interface TeacherActivityView {
   readonly groups: readonly (readonly {
     readonly id: NodeId;
     readonly name: string;
-    readonly isSimulated: boolean;
     /** Its role, such as 'The ticket shop'. */
     readonly roleTitle: string;
     /** Its secret, as the lab reveals it after the round. */

@@ -30,8 +30,8 @@ export interface ClassMoment {
   readonly links: readonly MomentLink[];
   /** They also separate the pairs that `links` leaves out. A recording has none, because its nodes report their cuts. */
   readonly walls: readonly Wall[];
-  /** The teacher's latest change to the room's state. Null before the first. */
-  readonly latestChange: { readonly title: string; readonly version: number } | null;
+  /** The title of the teacher's latest change to the room's state. Null before the first. */
+  readonly latestChange: string | null;
 }
 
 export interface MomentNode extends ObservedNode {
@@ -67,7 +67,7 @@ export function liveMoment(
   traceIndex: TraceIndex,
   now: Milliseconds,
 ): ClassMoment {
-  const { title, version } = roomState;
+  const { title } = roomState;
   const { walls, between } = shownFaultsOf(roomState);
   return {
     at: now,
@@ -79,8 +79,7 @@ export function liveMoment(
     })),
     links: links.map((link) => ({ ...link, aToB: between(link.a, link.b), bToA: between(link.b, link.a) })),
     walls,
-    latestChange:
-      title === '' ? null : { title: namedTitle(title, (id) => nodes.find((node) => node.id === id)?.name), version },
+    latestChange: title === '' ? null : namedTitle(title, (id) => nodes.find((node) => node.id === id)?.name),
   };
 }
 
@@ -200,9 +199,7 @@ function latestChangeAt(
   // An order is a change of the room's state, which has a version, or an instruction to one node, which has none.
   for (const order of traceIndex.orders().reverse()) {
     if (order.at <= at && order.version !== null) {
-      return order.version === 0
-        ? null
-        : { title: namedTitle(order.title, (id) => names.get(id)), version: order.version };
+      return order.version === 0 ? null : namedTitle(order.title, (id) => names.get(id));
     }
   }
   return null;

@@ -156,7 +156,6 @@ export function teamLabView({
       group.map((player) => ({
         id: player.id,
         name: nameOf(player.id),
-        isSimulated: nodeOf(player.id)?.isSimulated ?? false,
         roleTitle: shortened(lab.look.role(player, activity.settings, nameOf).title),
         revealedSecret: isOver ? (lab.look.describeSecret?.(player.secret) ?? null) : null,
         latestReport: latestReportOf(player, isSecret),

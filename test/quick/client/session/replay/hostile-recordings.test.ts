@@ -175,11 +175,7 @@ test('REC-8 a recording’s names, texts and lists are cut to what a page can dr
   const { opened } = await open(fileOf({ head: { names: { [A]: tower } }, events }));
   const { nodes, latestChange } = opened!.currentFrame().classMoment;
   const low = tower.slice(0, 7);
-  expect([nodes[0]!.name, nodes[0]!.condition['unpluggedBy'], latestChange!.title.length]).toEqual([
-    `${low}…`,
-    low,
-    300,
-  ]);
+  expect([nodes[0]!.name, nodes[0]!.condition['unpluggedBy'], latestChange!.length]).toEqual([`${low}…`, low, 300]);
   expect(opened!.traceIndex.annotationsOf(low)).toMatchObject([{ detail: { text: tower } }]);
   const [order, , told] = opened!.traceIndex.between(0, 100).filter(({ node }) => node === A);
   expect(order).toMatchObject({ under: { links: { length: 2 * MAX_ROOM_CAPACITY } } });

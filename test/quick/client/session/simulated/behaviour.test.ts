@@ -48,7 +48,6 @@ class Class {
       leader: null,
       mayPullPlugs: false,
       isAnyPlugOut: false,
-      otherNodeIds: Array.from({ length: size }, (_, seat) => testNodeId(seat)),
       ...screen,
     };
     const people = Array.from({ length: size }, (_, seat) => this.#person(seat, habit));
@@ -73,13 +72,12 @@ class Class {
 
   #person(seat: number, habit: Habit | null): PhoneUser {
     const id = testNodeId(seat);
-    const otherNodeIds = this.#screen.otherNodeIds.filter((other) => other !== id);
     const act = (kind: string, what = '') => void this.acts.push({ atMs: this.time.now(), seat, kind, what });
     const change = (screen: Partial<StudentScreen>) => (this.#screen = { ...this.#screen, ...screen });
     return {
       id,
       habit,
-      screen: () => (this.away.has(seat) ? null : { ...this.#screen, otherNodeIds }),
+      screen: () => (this.away.has(seat) ? null : this.#screen),
       text: () => this.text,
       answer: (text) => act('answer', text),
       edit: (action) => {
@@ -248,7 +246,7 @@ test('if they may, one pulls the leader’s plug', () => {
 
 describe('ALIVE-6 a real student', () => {
   test('is never unplugged by them, even as the leader', () => {
-    const students = new Class(2, { mayPullPlugs: true, leader: REAL_STUDENT, otherNodeIds: [REAL_STUDENT] });
+    const students = new Class(2, { mayPullPlugs: true, leader: REAL_STUDENT });
     for (let pull = 0; pull < 10; pull++) students.run(MINUTE_MS, { isAnyPlugOut: false });
     expect(students.acts.map(({ seat, what }) => what === testNodeId(1 - seat))).toEqual(Array(10).fill(true));
   });

@@ -43,9 +43,9 @@ describe('a moment of a recording', () => {
     const seen = (time: number) => {
       const { links, latestChange } = at(time);
       const { fromA, fromB, aToB, bToA } = links.find(({ a, b }) => a === A && b === B)!;
-      return [fromA, fromB, aToB, bToA, latestChange?.title];
+      return [fromA, fromB, aToB, bToA, latestChange];
     };
-    expect(seen(1)).toEqual(['closed', 'closed', {}, {}, undefined]);
+    expect(seen(1)).toEqual(['closed', 'closed', {}, {}, null]);
     expect(seen(69)).toEqual(['open', 'open', { latencyMs: 50 }, {}, 'slows Owl → Fox']);
     expect(seen(81)).toEqual(['open', 'cut', { latencyMs: 50 }, { cut: true }, 'cuts']);
   });
@@ -75,7 +75,7 @@ describe('this moment', () => {
     expect(classMoment.nodes.map(({ condition }) => condition)).toEqual([{}, { slowMs: 9 }]);
     const ways = { aToB: { blackhole: true }, bToA: { blackhole: true, latencyMs: 10 } };
     expect(classMoment.links).toEqual([{ ...links[0], ...ways }]);
-    expect(classMoment).toMatchObject({ walls: [roomState.wall], latestChange: { title: 'slows' } });
+    expect(classMoment).toMatchObject({ walls: [roomState.wall], latestChange: 'slows' });
   });
 
   test('whoever is not heard leads nobody: a tab that was killed never said that it stopped', () => {
