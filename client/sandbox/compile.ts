@@ -77,7 +77,7 @@ function labLinkerOf(
 
 /** Compiles a file, with a call of `countTurn` in every loop and function. After too many calls, it throws. */
 function guardedScript(file: string, text: string): string {
-  return toScript(file, text, (source) => insertTurnCounters(source, 'countTurn'));
+  return toScript(file, text, insertTurnCounters);
 }
 
 function evaluateModule(file: string, script: string): CompiledModule {

@@ -56,13 +56,13 @@ export function firstLineWith(
   return position === null ? null : lineAt(code, position);
 }
 
-/** Inserts a call of the function named `counterName` into every loop and function. Line numbers stay the same. */
-export function insertTurnCounters(code: string, counterName: string): string {
+/** Inserts a call of `countTurn` into every loop and function. Line numbers stay the same. */
+export function insertTurnCounters(code: string): string {
   const unsortedInsertions: (readonly [position: number, text: string])[] = [];
   parse(code).iterate({
     enter: ({ name, node }) => {
       // A function, because `lineAt` is too slow to call for every node.
-      const counterCall = () => `${counterName}(${lineAt(code, node.from)});`;
+      const counterCall = () => `countTurn(${lineAt(code, node.from)});`;
       if (LOOPS.includes(name)) {
         const body = name === 'DoStatement' ? node.firstChild?.nextSibling : node.lastChild;
         if (body) unsortedInsertions.push([body.from, `{${counterCall()}`], [body.to, '}']);

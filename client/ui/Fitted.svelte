@@ -5,16 +5,15 @@
   /** Text as large as fits its box, because nobody scrolls a projector. Give sizes inside it in `em`. */
   interface Props {
     maxFontPx: number;
-    align?: 'start' | 'center';
     children: Snippet;
   }
-  const { maxFontPx, align = 'center', children }: Props = $props();
+  const { maxFontPx, children }: Props = $props();
 
   /** That is 24 pixels on a 1080p projector, where the page is zoomed by 1.5. */
   const MIN_PX = 16;
 </script>
 
-<div class="place" style:align-content="safe {align}" {@attach fitFontSize(MIN_PX, maxFontPx)}>
+<div class="place" {@attach fitFontSize(MIN_PX, maxFontPx)}>
   <div>{@render children()}</div>
 </div>
 
@@ -23,6 +22,7 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     grid-auto-rows: max-content;
+    align-content: safe center;
     height: 100%;
     min-height: 0;
   }

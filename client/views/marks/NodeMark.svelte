@@ -18,7 +18,6 @@
   }
   const { look, face, radius: r, selected = false, isBold = false }: Props = $props();
 
-  const WAVE_CRESTS = 9;
   /** In a smaller disc, a glyph replaces the face. */
   const MIN_RADIUS_FOR_BOTH = 12;
   const RETRY_FACE_MS = 15_000;
@@ -42,7 +41,7 @@
 
 {#if selected}<circle class="halo" r={r + 5} />{/if}
 {#if look === 'suspected'}
-  <path class={['ring', { hasFace }]} d={wavyCircle(r, WAVE_CRESTS)} stroke-width={strokeWidth} />
+  <path class={['ring', { hasFace }]} d={wavyCircle(r)} stroke-width={strokeWidth} />
 {:else}
   <circle
     class={['ring', { hasFace, quiet: isInactive }]}

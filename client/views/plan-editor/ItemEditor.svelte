@@ -3,6 +3,7 @@
   import { LABS } from '#src/course/contents.ts';
   import { PUZZLES } from '#src/course/puzzles.ts';
   import { EXAMPLE_GROUPS, EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
+  import { counted } from '#src/lesson/lab-kit/wording.ts';
   import { MAX_LENGTHS, MAX_MINUTES } from '#src/lesson/plan/check.ts';
   import {
     type Item,
@@ -100,8 +101,8 @@
       value={item.puzzle}
       onchange={({ currentTarget }) => replaceContent({ puzzle: currentTarget.value })}
     >
-      {#each PUZZLES as [name, { title, lab, moves: moveCount }] (name)}
-        <option value={name}>{title} (‘{labTitle(lab)}’, {moveCount === 1 ? '1 move' : `${moveCount} moves`})</option>
+      {#each PUZZLES as [name, { title, lab, moves }] (name)}
+        <option value={name}>{title} (‘{labTitle(lab)}’, {counted(moves, 'move')})</option>
       {/each}
     </select>
     {#await PUZZLES.get(item.puzzle)

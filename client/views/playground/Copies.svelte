@@ -18,7 +18,7 @@
   interface Props {
     playground: Playground;
     /** Opens the example with this name. Without it, the next example isn't offered. */
-    onnext: ((example: string) => void) | undefined;
+    onnext?: (example: string) => void;
     /** More buttons, at the end of the last row. */
     children?: Snippet;
   }

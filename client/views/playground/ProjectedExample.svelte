@@ -14,8 +14,6 @@
     name: string;
     /** The copies are merged when this becomes true, as if somebody had pressed ‘Merge’. */
     isMerged?: boolean;
-    /** Opens the example with this name. Without it, the next example isn't offered. */
-    onnext?: (name: string) => void;
   }
   const props: Props = $props();
   const { name, isMerged = false } = $derived(props);
@@ -32,6 +30,6 @@
   });
 </script>
 
-<Copies {playground} onnext={props.onnext}>
+<Copies {playground}>
   <a class="muted" href={site.playground + fragmentOf(playground.openCase)} target="_blank">Open in the playground</a>
 </Copies>

@@ -52,11 +52,11 @@ export const CONNECTION_STAGE_WORDS: { readonly [Stage in ConnectionStage]: stri
 export function describePeer(peer: PeerView, isPartialView: boolean): string {
   if (!peer.plugged) return 'is unplugged';
   if (peer.state === 'left') return 'has left';
-  if (peer.link === 'cut') return `the link is cut${verdictSuffix(peer, ': ')}`;
+  if (peer.link === 'cut') return `the link is cut${verdictSuffix(peer)}`;
   if (peer.link === 'connecting' && peer.verdict !== 'dead') return 'connecting';
   if (peer.verdict !== 'alive') {
     const silence = peer.silentMs === null ? 'silent' : `silent for ${roundedDuration(peer.silentMs)}`;
-    return silence + verdictSuffix(peer, ': ');
+    return silence + verdictSuffix(peer);
   }
   if (peer.link === 'closed') return isPartialView ? 'there, as I hear' : 'no link to it';
   const status = peer.rttMs === null ? 'linked' : `answers ${roundTripWords(peer.rttMs)}`;
@@ -68,9 +68,9 @@ function roundTripWords(ms: Milliseconds): string {
   return ms < 10 ? 'within 10 ms' : `in ~${roundedDuration(Number(ms.toPrecision(1)))}`;
 }
 
-function verdictSuffix({ verdict }: PeerView, separator: string): string {
+function verdictSuffix({ verdict }: PeerView): string {
   if (verdict === 'alive') return '';
-  return `${separator}I ${verdict === 'dead' ? 'have declared it dead' : 'suspect it'}`;
+  return `: I ${verdict === 'dead' ? 'have declared it dead' : 'suspect it'}`;
 }
 
 /** Says why a peer is suspected or declared dead. Empty if there's nothing to explain. */

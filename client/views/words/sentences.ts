@@ -1,9 +1,11 @@
 import { capitalised } from '#src/lesson/lab-kit/wording.ts';
 import { listOf } from '../../ui/list.ts';
 
+const MAX_LISTED_NAMES = 3;
+
 /** 'Otter', 'Otter and Lynx', 'Otter, Lynx and 3 more'. */
-export function shortNameList(names: readonly string[], maxNames = 3): string {
-  const listedNames = names.length > maxNames ? names.slice(0, maxNames - 1) : names;
+export function shortNameList(names: readonly string[]): string {
+  const listedNames = names.length > MAX_LISTED_NAMES ? names.slice(0, MAX_LISTED_NAMES - 1) : names;
   const restCount = names.length - listedNames.length;
   return listOf(restCount === 0 ? listedNames : [...listedNames, `${restCount} more`]);
 }

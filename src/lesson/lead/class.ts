@@ -130,15 +130,13 @@ export function addSimulated(state: LeadState, wantedCount: number, areForAbsent
   return transition(written.state, ...written.effects, { type: 'simulate', count: simulated.count });
 }
 
-/** Removes the simulated students that activities have added, except for those that the class needs to have `minNodes`. */
-export function dismissSimulated(state: LeadState, minNodes: number): Transition {
-  const { attendance, room, now } = state;
+/** Removes the simulated students that activities have added. */
+export function dismissSimulated(state: LeadState): Transition {
+  const { attendance, room } = state;
   const { count, spareCount, areStaying } = attendance.simulated;
   const originalCount = areStaying ? count : (room.lesson.addedSimulated?.originalCount ?? count);
-  const realStudents = classMembers(attendance, now).filter(({ isSimulated }) => !isSimulated);
-  const wantedCount = Math.min(count + spareCount, Math.max(originalCount, minNodes - realStudents.length));
-  const addedSimulated = wantedCount > originalCount ? { originalCount, simulatedForAbsent: 0 } : null;
-  const written = addedSimulated === room.lesson.addedSimulated ? transition(state) : write(state, { addedSimulated });
+  const wantedCount = Math.min(count + spareCount, originalCount);
+  const written = room.lesson.addedSimulated === null ? transition(state) : write(state, { addedSimulated: null });
   if (wantedCount === count) return written;
   return transition(written.state, ...written.effects, { type: 'simulate', count: wantedCount });
 }

@@ -121,7 +121,7 @@ export function openItem(state: LeadState, item: Item | undefined, planIndex: nu
       ? ({ kind: 'puzzle', name: item.puzzle } as const)
       : ({ kind: 'example', name: item.example } as const));
   const opened = replaceActivity(state, exercise ? { kind: 'exercise', id, exercise } : null, planIndex);
-  return andThen(opened, (next) => dismissSimulated(next, 0));
+  return andThen(opened, dismissSimulated);
 }
 
 /** @param minutes how long the students have to break it by themselves */

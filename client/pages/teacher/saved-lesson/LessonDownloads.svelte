@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { counted } from '#src/lesson/lab-kit/wording.ts';
   import { csvFile, fileName, saveFile } from '../../../platform/save-file.ts';
   import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
@@ -21,7 +22,7 @@
 
 <section class="stack" aria-labelledby="rounds-played">
   <h3 id="rounds-played">
-    {rounds.length === 1 ? '1 round' : `${rounds.length} rounds`} played
+    {counted(rounds.length, 'round')} played
   </h3>
   <p class="small muted">Questions, answers, results and plots, to keep or to hand out.</p>
   <p class="flex-row wrap">

@@ -1,6 +1,6 @@
 import type { MessageLooks, OwnPictures } from '../../../lesson/lab-kit/lab.ts';
 import { minutesAndSeconds } from '../../../lesson/lab-kit/label.ts';
-import type { Actor, Thing, TimePicture, Tone } from '../../../room/slides/slide.ts';
+import type { Actor, Thing, TimePicture } from '../../../room/slides/slide.ts';
 import { say, type Words } from '../../../room/slides/words.ts';
 import { type LabTypes, SET_BACK_MS, watchSecondsOf } from './clocks.ts';
 import { SLOW_ROUND_TRIP_MS } from './facts.ts';
@@ -40,10 +40,10 @@ export function roundTrips(server: Lane, asker: Lane, ...trips: Trip[]): TimePic
   };
 }
 
-export const wholeTrip = (text: Words, tone?: Tone) => ({
+export const wholeTrip = (text: Words) => ({
   from: SLOW_TRIP.start,
   to: SLOW_TRIP.end,
-  thing: { text, tone },
+  thing: { text },
 });
 
 export const pictures: OwnPictures<LabTypes> = {
