@@ -1,3 +1,4 @@
+import { durationText, roundedText } from '#src/room/titles/node-titles.ts';
 import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
 import { listOf } from '../../../ui/list.ts';
 import { roundedDuration } from '../../../platform/time-words.ts';
@@ -37,12 +38,4 @@ function aheadOrBehind(ms: number): string {
   return `${durationText(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}`;
 }
 
-/** Formats a duration without trailing zeros, as the teacher typed it: '5 s', not '5.0 s'. */
-function durationText(ms: number): string {
-  if (ms < 1_000) return `${rounded(ms)} ms`;
-  if (ms < 120_000) return `${rounded(ms / 1_000)} s`;
-  return ms < 7_200_000 ? `${rounded(ms / 60_000)} min` : `${rounded(ms / 3_600_000)} h`;
-}
-
-const percent = (share: number): string => `${rounded(share * 100)}%`;
-const rounded = (figure: number): string => String(Number(figure.toPrecision(3)));
+const percent = (share: number): string => `${roundedText(share * 100)}%`;
