@@ -12,7 +12,8 @@ import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { AnnotationDetail } from '#src/node/trace/state-annotations.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { StoreClass } from '../support/simulated/store-class.ts';
+import { eventsOf, split } from '../support/simulated/clusters.ts';
+import { leaderOf, put, startPut, storeCluster } from '../support/simulated/store-cluster.ts';
 import { LESSON_BEGAN_AT, type LessonTrace, splitLesson } from '../support/traces/lesson-trace.ts';
 import { ROUNDS } from './activity-fixtures.ts';
 import { mesh, node, PLAIN_TEACHERS, snapshot } from './teacher-fixtures.ts';
@@ -189,19 +190,19 @@ function eventsAsNodes({ events, nodes }: LessonTrace, ids: readonly NodeId[]): 
 
 /** The store's Raft, whose leader is cut off with one other and accepts another write before it notices. Heron is that leader. */
 function splitStore(): TraceEvent[] {
-  const room = new StoreClass({ nodes: eight.length });
+  const cluster = storeCluster({ nodes: eight.length });
   const write = (count: number) => {
-    for (let i = 0; i < count; i++) room.ended(room.put(room.leader!, `k${i % 5}`, i));
+    for (let i = 0; i < count; i++) put(cluster, leaderOf(cluster)!, `k${i % 5}`, i);
   };
   write(9);
-  const leader = room.leader!;
-  room.split([leader, (leader + 1) % eight.length]);
-  room.put(leader, 'k', 0);
-  room.runFor(2_500);
+  const leader = leaderOf(cluster)!;
+  split(cluster, [leader, (leader + 1) % eight.length]);
+  startPut(cluster, leader, 'k', 0);
+  cluster.time.runFor(2_500);
   write(5);
-  const ids = room.ranks.map((rank) => room.machine(rank).id);
+  const ids = cluster.members.map(({ id }) => id);
   const nodes = [...ids.slice(leader), ...ids.slice(0, leader)];
-  return eventsAsNodes({ events: room.events, nodes }, idsOf(eight));
+  return eventsAsNodes({ events: eventsOf(cluster), nodes }, idsOf(eight));
 }
 
 const four = [heron, ibex, tern, otter];

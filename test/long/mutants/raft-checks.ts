@@ -36,17 +36,18 @@ export const olderTermCommitted: Check = {
 export const memberThatReturns: Check = {
   name: 'a member that leaves its configuration and comes back',
   async finds(faults) {
-    const { StoreClass } = await import('../../support/simulated/store-class.ts');
+    const { at, idOf, split, step } = await import('../../support/simulated/clusters.ts');
+    const { storeCluster } = await import('../../support/simulated/store-cluster.ts');
     const { FOLLOW_ANYBODY_AFTER_MS } = await import('#src/protocols/raft/catch-up.ts');
     const { withHash } = await import('#src/protocols/raft/configuration.ts');
-    const room = new StoreClass({ nodes: 3 });
-    const old = room.of(2).elections.configuration!;
-    const by = { id: room.id(1), incarnation: 1 };
+    const cluster = storeCluster({ nodes: 3 });
+    const old = at(cluster, 2).elections.configuration!;
+    const by = { id: idOf(cluster, 1), incarnation: 1 };
     const other = withHash({ ...old, by, epoch: old.epoch + 100, lineage: 'another', members: [`${by.id}.1`] });
     const follow = (next: typeof old) => {
-      for (const rank of [0, 1])
-        room.step(2, ({ elections }) =>
-          elections.receive(room.id(rank), {
+      for (const index of [0, 1])
+        step(cluster, 2, ({ elections }) =>
+          elections.receive(idOf(cluster, index), {
             type: 'begin',
             configuration: next,
             diskIncarnation: 1,
@@ -56,11 +57,11 @@ export const memberThatReturns: Check = {
           }),
         );
     };
-    room.split([2]);
-    room.runFor(2 * FOLLOW_ANYBODY_AFTER_MS);
+    split(cluster, [2]);
+    cluster.time.runFor(2 * FOLLOW_ANYBODY_AFTER_MS);
     if (faults) follow(other);
     follow(old);
-    const { elections } = room.of(2);
+    const { elections } = at(cluster, 2);
     return faults && elections.configuration!.hash === old.hash && elections.state().role !== 'learner';
   },
 };

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { Random } from '#src/node/runtime/random.ts';
-import { TwoSidedClass } from '../../support/merge/two-sided-class.ts';
+import { ClassLabTeacher } from '../../support/merge/class-lab-teacher.ts';
 import { keptByLibraries } from '../../support/merge/listed-things.ts';
 import { courseClassLab } from '../../support/simulated/course-lab.ts';
+import { indexesOf } from '../../support/simulated/clusters.ts';
 
 const oneList = await courseClassLab('one-list-two-sides');
 
@@ -10,18 +11,18 @@ const CLASS_COUNT = 100;
 const TURN_MS = 15_000;
 
 /** One student in five never taps, or only after their turn. Half of the others tap at the same moment. */
-function playTurn(mesh: TwoSidedClass, random: Random): void {
-  const taps = mesh.ranks
+function playTurn(teacher: ClassLabTeacher, random: Random): void {
+  const taps = indexesOf(teacher.cluster)
     .filter(() => random.next() >= 0.2)
-    .map((rank) => ({ rank, atMs: random.next() < 0.5 ? 5_000 : random.below(TURN_MS) }));
+    .map((index) => ({ index, atMs: random.next() < 0.5 ? 5_000 : random.below(TURN_MS) }));
   let nowMs = 0;
-  for (const { rank, atMs } of taps.sort((a, b) => a.atMs - b.atMs)) {
-    mesh.runFor(atMs - nowMs);
+  for (const { index, atMs } of taps.sort((a, b) => a.atMs - b.atMs)) {
+    teacher.cluster.time.runFor(atMs - nowMs);
     nowMs = atMs;
-    if (random.next() < 0.05) mesh.setPlug(rank, false);
-    mesh.add(rank, `thing ${rank}`);
+    if (random.next() < 0.05) teacher.setPlug(index, false);
+    teacher.add(index, `thing ${index}`);
   }
-  mesh.runFor(TURN_MS - nowMs);
+  teacher.cluster.time.runFor(TURN_MS - nowMs);
 }
 
 test.for([7, 28])(
@@ -30,13 +31,13 @@ test.for([7, 28])(
   async (size, { annotate }) => {
     let pointCount = 0;
     for (let seed = 0; seed < CLASS_COUNT; seed++) {
-      const [mesh, random] = [new TwoSidedClass(size, seed).open(oneList), new Random(`class ${seed}`)];
+      const [teacher, random] = [new ClassLabTeacher(size, seed).open(oneList), new Random(`class ${seed}`)];
       for (const side of ['blue', 'pink']) {
-        if (side === 'pink') mesh.next();
-        playTurn(mesh, random);
+        if (side === 'pink') teacher.next();
+        playTurn(teacher, random);
       }
-      const { outcome, slides } = mesh.conclude();
-      if (outcome !== null && keptByLibraries(slides).every((count) => count === mesh.made.size)) pointCount += 1;
+      const { outcome, slides } = teacher.conclude();
+      if (outcome !== null && keptByLibraries(slides).every((count) => count === teacher.made.size)) pointCount += 1;
     }
     await annotate(`${pointCount} of ${CLASS_COUNT}`);
     expect(pointCount).toBeGreaterThanOrEqual(95);

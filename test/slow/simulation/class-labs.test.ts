@@ -13,10 +13,11 @@ import type { ClassLab } from '#src/lesson/lab-kit/kinds.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { MAX_LISTED_THINGS, type Slide } from '#src/room/slides/slide.ts';
 import { fatesOn, keptByLibraries, listsOn } from '../../support/merge/listed-things.ts';
-import { TwoSidedClass } from '../../support/merge/two-sided-class.ts';
+import { ClassLabTeacher } from '../../support/merge/class-lab-teacher.ts';
 import { faultsOf } from '../../support/simulated/drawing-faults.ts';
 import { castOf, castsOf } from '../../support/simulated/told-rounds.ts';
 import { courseClassLab } from '../../support/simulated/course-lab.ts';
+import { at, idOf, idsOf, indexesOf } from '../../support/simulated/clusters.ts';
 
 const oneList = await courseClassLab('one-list-two-sides');
 const sidesDisagree = await courseClassLab('the-sides-disagree');
@@ -34,45 +35,43 @@ const itemOf = ({ action }: Edit) => ('item' in action ? action.item : '');
 const things = (count: number) => `${count} thing${count === 1 ? '' : 's'}`;
 
 /** SLIDE-1 */
-function expectToFit(mesh: TwoSidedClass, slides: readonly Slide[]): void {
-  for (const cast of castsOf(mesh.ranks.map((rank) => mesh.id(rank))))
+function expectToFit(teacher: ClassLabTeacher, slides: readonly Slide[]): void {
+  for (const cast of castsOf(idsOf(teacher.cluster)))
     for (const slide of slides.filter(({ panels }) => panels.length > 0))
       for (const drawing of [layOut(slide.panels, frameOf(slide), { cast }), layOutForPhone(slide.panels, { cast })])
-        expect(faultsOf(drawing), mesh.text(slide.says)).toEqual([]);
+        expect(faultsOf(drawing), teacher.text(slide.says)).toEqual([]);
 }
 
 /** What the projector and each phone show while the class writes. */
-function expectStepToFit(mesh: TwoSidedClass): void {
-  expectToFit(mesh, [mesh.liveSlide()]);
-  const cast = castOf(
-    mesh.ranks.map((rank) => mesh.id(rank)),
-    true,
-  );
-  for (const rank of mesh.ranks) {
-    const { says, panels } = mesh.ownSlide(rank);
-    expect(faultsOf(layOut(panels, FRAMES.ownList, { cast, isLive: true })), mesh.text(says)).toEqual([]);
+function expectStepToFit(teacher: ClassLabTeacher): void {
+  expectToFit(teacher, [teacher.liveSlide()]);
+  const cast = castOf(idsOf(teacher.cluster), true);
+  for (const index of indexesOf(teacher.cluster)) {
+    const { says, panels } = teacher.ownSlide(index);
+    expect(faultsOf(layOut(panels, FRAMES.ownList, { cast, isLive: true })), teacher.text(says)).toEqual([]);
   }
 }
 
 /** Students write in any order. Some write at the same moment, some don't write, and some unplug first. */
-function takeTurns(mesh: TwoSidedClass, random: Random, act: (rank: number) => void): void {
+function takeTurns(teacher: ClassLabTeacher, random: Random, act: (index: number) => void): void {
   const laziness = random.next() < 0.2 ? 0.7 : 0.1;
-  for (const rank of shuffled([...mesh.ranks, ...mesh.ranks], random.next)) {
+  for (const index of shuffled([...indexesOf(teacher.cluster), ...indexesOf(teacher.cluster)], random.next)) {
     if (random.next() < laziness) continue;
-    if (random.next() < 0.08) mesh.setPlug(rank, false);
-    else if (random.next() < 0.5) mesh.setPlug(rank, true);
-    act(rank);
-    mesh.runFor(random.next() < 0.15 ? 1 : 100 + random.below(1_500));
+    if (random.next() < 0.08) teacher.setPlug(index, false);
+    else if (random.next() < 0.5) teacher.setPlug(index, true);
+    act(index);
+    teacher.cluster.time.runFor(random.next() < 0.15 ? 1 : 100 + random.below(1_500));
   }
 }
 
-function checkList(mesh: TwoSidedClass, lab: ClassLab): void {
-  const { slides, ownOf, outcome, summary } = mesh.conclude();
-  expectToFit(mesh, slides);
-  const key = fieldKey(mesh.round, 'apart');
-  const all = [...mesh.made.keys()].filter(({ action }) => action.key === key);
+function checkList(teacher: ClassLabTeacher, lab: ClassLab): void {
+  const { slides, ownOf, outcome, summary } = teacher.conclude();
+  expectToFit(teacher, slides);
+  const key = fieldKey(teacher.round, 'apart');
+  const all = [...teacher.made.keys()].filter(({ action }) => action.key === key);
   const kept = lastWriteWins(all);
-  const placeOf = (edit: Edit) => (mesh.made.get(edit)!.wasUnplugged ? null : sideOf(mesh.round, edit.author.node));
+  const placeOf = (edit: Edit) =>
+    teacher.made.get(edit)!.wasUnplugged ? null : sideOf(teacher.round, edit.author.node);
   const onSide = (side: string | null) => all.filter((edit) => placeOf(edit) === side);
   const sideHas = (edit: Edit) =>
     lastWriteWins(all.filter((other) => onSide(placeOf(edit)).some(({ seen }) => hasSeenEdit(seen, other)))).includes(
@@ -82,19 +81,19 @@ function checkList(mesh: TwoSidedClass, lab: ClassLab): void {
   const overwritten = gone.filter((edit) => placeOf(edit) !== null && !sideHas(edit));
   const lost = gone.filter((edit) => !overwritten.includes(edit));
   const winner = latestOf(all);
-  const nameOf = ({ author }: Edit) => mesh.nameOf(author.node);
-  const atOf = (edit: Edit) => mesh.made.get(edit)!.at;
+  const nameOf = ({ author }: Edit) => teacher.nameOf(author.node);
+  const atOf = (edit: Edit) => teacher.made.get(edit)!.at;
 
   // The nodes' own engines have what the projector says.
-  for (const rank of mesh.ranks) {
+  for (const index of indexesOf(teacher.cluster)) {
     const listIn = (engine: 'lww' | 'crdt') =>
-      mesh.machine(rank).protocols.engine(engine)!.engine.value().list.get(key) ?? [];
+      at(teacher.cluster, index).engine(engine)!.engine.value().list.get(key) ?? [];
     expect([listIn('lww'), listIn('crdt').length]).toEqual([kept.map(itemOf), all.length]);
   }
 
-  const sideOfEdit = ({ author }: Edit) => sideOf(mesh.round, author.node);
+  const sideOfEdit = ({ author }: Edit) => sideOf(teacher.round, author.node);
   const rival = winner && latestOf(all.filter((edit) => sideOfEdit(edit) !== sideOfEdit(winner)));
-  expect(mesh.text(slides[0]!.says)).toBe(
+  expect(teacher.text(slides[0]!.says)).toBe(
     winner
       ? `The partition has healed. Last write wins lost ${gone.length || 'none'} of your ${things(all.length)}. Yjs and Automerge lost none.`
       : 'No things from the partition have arrived, so there was nothing to merge.',
@@ -110,12 +109,12 @@ function checkList(mesh: TwoSidedClass, lab: ClassLab): void {
     expect.arrayContaining(shown),
   );
   expect(new Set(shown.map(({ text }) => text)).size).toBe(Math.min(all.length, MAX_LISTED_THINGS));
-  expect(mesh.text(slides[0]!.panels[0]?.verdict?.says).match(/\d+/)?.[0] ?? '0').toBe(`${overwritten.length}`);
+  expect(teacher.text(slides[0]!.panels[0]?.verdict?.says).match(/\d+/)?.[0] ?? '0').toBe(`${overwritten.length}`);
   for (const { picture, isImagined } of slides.flatMap(({ panels }) => panels)) {
     if (picture.kind !== 'places' || picture.places.length > 1 || isImagined) continue;
     for (const { text, isGone } of picture.places.flat().flatMap((value) => value.things))
-      expect((isGone ? lost : kept).map((edit) => `‘${itemOf(edit)}’`)).toContain(mesh.text(text));
-    expect(picture.places[0]!.map(({ note }) => mesh.text(note))).toEqual(
+      expect((isGone ? lost : kept).map((edit) => `‘${itemOf(edit)}’`)).toContain(teacher.text(text));
+    expect(picture.places[0]!.map(({ note }) => teacher.text(note))).toEqual(
       [rival!, winner!].map(({ wallClockMs }) => timeOfDay(wallClockMs)),
     );
   }
@@ -127,12 +126,12 @@ function checkList(mesh: TwoSidedClass, lab: ClassLab): void {
   };
   if (lab === wrongClock && winner && rival && lost.includes(rival) && atOf(rival) > atOf(winner) + 1_000) {
     const skewMs = winner.wallClockMs - atOf(winner) - (rival.wallClockMs - atOf(rival));
-    expect(slides.map(({ says }) => mesh.text(says))).toContain(
+    expect(slides.map(({ says }) => teacher.text(says))).toContain(
       `${nameOf(winner)} saved ${span(atOf(rival) - atOf(winner))} before ${nameOf(rival)}, but with a clock that was ${span(skewMs)} ahead.`,
     );
     told.add('lost to a clock');
   }
-  for (const id of mesh.ranks.map((rank) => mesh.id(rank)))
+  for (const id of idsOf(teacher.cluster))
     expect(ownOf(id).includes('too late')).toBe(all.every(({ author }) => author.node !== id));
   for (const edit of all) {
     const ownResult = ownOf(edit.author.node);
@@ -152,13 +151,13 @@ function checkList(mesh: TwoSidedClass, lab: ClassLab): void {
   if (winner) expect(keptByLibraries(slides)).toEqual([all.length, all.length]);
 }
 
-function checkDispute(mesh: TwoSidedClass, before: ReadonlySet<Edit>): void {
-  const { slides, ownOf, outcome } = mesh.conclude();
-  expectToFit(mesh, slides);
-  const thing = mesh.round.given?.text;
-  const isOfThing = (edit: Edit) => edit.action.key === fieldKey(mesh.round, 'bag') && itemOf(edit) === thing;
-  const all = [...mesh.made.keys()].filter(
-    (edit) => isOfThing(edit) || edit.action.key === fieldKey(mesh.round, 'captain'),
+function checkDispute(teacher: ClassLabTeacher, before: ReadonlySet<Edit>): void {
+  const { slides, ownOf, outcome } = teacher.conclude();
+  expectToFit(teacher, slides);
+  const thing = teacher.round.given?.text;
+  const isOfThing = (edit: Edit) => edit.action.key === fieldKey(teacher.round, 'bag') && itemOf(edit) === thing;
+  const all = [...teacher.made.keys()].filter(
+    (edit) => isOfThing(edit) || edit.action.key === fieldKey(teacher.round, 'captain'),
   );
   const doing = (what: string) => all.filter((edit) => edit.action.do === what && !before.has(edit));
   const named = doing('set');
@@ -189,15 +188,15 @@ function checkDispute(mesh: TwoSidedClass, before: ReadonlySet<Edit>): void {
         ?.replace(/.*(kept|dropped)/, '$1');
     const shownOn = (slide: Slide) =>
       listsOn(slide)
-        .filter(({ title }) => mesh.text(title) === name)
+        .filter(({ title }) => teacher.text(title) === name)
         .map((list) => ({
-          says: verbIn(mesh.text(slide.says)),
-          has: list.things.flatMap(({ text, isGone }) => (isGone ? [] : mesh.text(text))).sort(),
+          says: verbIn(teacher.text(slide.says)),
+          has: list.things.flatMap(({ text, isGone }) => (isGone ? [] : teacher.text(text))).sort(),
         }));
     const stamp = name === 'Last write wins' ? ` at ${timeOfDay(latestOf(named)?.wallClockMs ?? 0)}` : '';
     const ofCaptains = {
       says: isLibrary ? (['kept only one', 'kept both'][captains.length - 1] ?? 'kept all') : undefined,
-      has: captains.map((id) => `${mesh.nameOf(id as NodeId)}${stamp}`).sort(),
+      has: captains.map((id) => `${teacher.nameOf(id as NodeId)}${stamp}`).sort(),
     };
     const ofThing = hasThing ? { says: 'kept it', has: [`‘${thing}’`] } : { says: 'dropped it', has: [] };
     expect(slides.slice(0, -1).flatMap(shownOn), name).toEqual([
@@ -215,31 +214,32 @@ test.each(sample(CLASSES, ([, size]) => [size!]))(
   'one-list-two-sides, the-sides-disagree and a-wrong-clock in class %i, of %i students',
   (seed, size) => {
     const random = new Random(`class ${seed}`);
-    const mesh = new TwoSidedClass(size!, seed);
-    for (const rank of mesh.ranks) if (random.next() < 0.15) mesh.setSkew(rank, random.below(10_000) - 5_000);
+    const teacher = new ClassLabTeacher(size!, seed);
+    for (const index of indexesOf(teacher.cluster))
+      if (random.next() < 0.15) teacher.setSkew(index, random.below(10_000) - 5_000);
     let written = 0;
     const addThings = () => {
-      expectStepToFit(mesh);
-      takeTurns(mesh, random, (rank) => mesh.add(rank, `thing ${written++}`));
-      expectStepToFit(mesh);
+      expectStepToFit(teacher);
+      takeTurns(teacher, random, (index) => teacher.add(index, `thing ${written++}`));
+      expectStepToFit(teacher);
     };
     const playList = (lab: ClassLab) => {
-      mesh.open(lab);
+      teacher.open(lab);
       for (const index of lab.steps.keys()) {
-        if (index > 0) mesh.next();
+        if (index > 0) teacher.next();
         addThings();
       }
-      checkList(mesh, lab);
+      checkList(teacher, lab);
     };
 
     playList(oneList);
-    mesh.open(sidesDisagree);
+    teacher.open(sidesDisagree);
     addThings();
-    const before = new Set(mesh.made.keys());
-    mesh.next();
-    takeTurns(mesh, random, (rank) => mesh.write(rank, mesh.offers(rank).buttons![random.below(2)]?.edit));
-    expectStepToFit(mesh);
-    checkDispute(mesh, before);
+    const before = new Set(teacher.made.keys());
+    teacher.next();
+    takeTurns(teacher, random, (index) => teacher.write(index, teacher.offers(index).buttons![random.below(2)]?.edit));
+    expectStepToFit(teacher);
+    checkDispute(teacher, before);
     playList(wrongClock);
   },
 );
@@ -256,14 +256,17 @@ if (PLAYS_ALL)
   });
 
 test('a phone shows the slides of ‘One list, two sides’ in letters of 13 pixels or more', () => {
-  const mesh = new TwoSidedClass(28, 1).open(oneList);
+  const teacher = new ClassLabTeacher(28, 1).open(oneList);
   const random = new Random('phone');
   for (const turn of oneList.steps.keys()) {
-    if (turn > 0) mesh.next();
-    takeTurns(mesh, random, (rank) => mesh.add(rank, `thing ${rank}`));
+    if (turn > 0) teacher.next();
+    takeTurns(teacher, random, (index) => teacher.add(index, `thing ${index}`));
   }
-  const cast = mesh.ranks.map((rank) => ({ id: mesh.id(rank), name: `Student${rank}` }));
-  const { slides } = mesh.conclude();
+  const cast = indexesOf(teacher.cluster).map((index) => ({
+    id: idOf(teacher.cluster, index),
+    name: `Student${index}`,
+  }));
+  const { slides } = teacher.conclude();
   const tooWide = slides.filter(({ panels }) => layOutForPhone(panels, { cast }).width > FRAMES.questionOnPhone.width);
-  expect(tooWide.map(({ says }) => mesh.text(says))).toEqual([]);
+  expect(tooWide.map(({ says }) => teacher.text(says))).toEqual([]);
 });

@@ -9,7 +9,7 @@ import { sandboxedRaft } from '#client/sandbox/own-raft.ts';
 import type { CodeRunner } from '#client/sandbox/port-transport.ts';
 import type { CodeProblem, ProtocolCode } from '#client/sandbox/requests.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { protocolDefinitionOf, type LabEnvironment, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
+import { protocolDefinitionOf, type LabEnvironment } from '#src/lesson/lab-kit/lab-node.ts';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { assignmentOf, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
@@ -19,8 +19,9 @@ import type { Node } from '#src/node/runtime/node.ts';
 import type { Raft } from '#src/protocols/raft/contract.ts';
 import type { KvOutcome } from '#src/protocols/store/commands.ts';
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
-import { RankedClass } from '../simulated/ranked-class.ts';
-import { StoreClass } from '../simulated/store-class.ts';
+import type { VirtualTime } from '#src/simulator/virtual-time.ts';
+import { eventsOf, idsOf, indexesOf, orderedCluster, runningOf, step } from '../simulated/clusters.ts';
+import { leaderOf, startGet, startPut, storeCluster } from '../simulated/store-cluster.ts';
 
 /**
  * The three places where a student's code runs, in the test's own process. The live class has the real nodes and both ends
@@ -44,25 +45,25 @@ function playRaft(raft: Raft): string | null {
 }
 
 function beginRound(lab: TeamLab, environmentOf: (node: Node) => LabEnvironment = () => ({})) {
-  const pair = new RankedClass<LabNode>({
+  const cluster = orderedCluster({
     nodes: 2,
     protocols: (node) => node.add(protocolDefinitionOf(lab, environmentOf(node))),
   });
-  const ids = pair.ranks.map((rank) => pair.id(rank));
+  const ids = idsOf(cluster);
   const round = newRound(lab, 1, defaultSettings(lab), [ids], () => 0);
-  pair.runFor(100);
-  for (const [rank, id] of ids.entries()) pair.step(rank, (labNode) => labNode.assign(assignmentOf(round, id)));
+  cluster.time.runFor(100);
+  for (const [index, id] of ids.entries()) step(cluster, index, (labNode) => labNode.assign(assignmentOf(round, id)));
   const reports = () => {
     const state = new RoundState(lab, round);
-    for (const event of pair.events) state.add(event);
+    for (const event of eventsOf(cluster)) state.add(event);
     return ids.map((id) => state.playerView(id)!.reported);
   };
-  return { pair, reports };
+  return { cluster, reports };
 }
 
 function playLab(lab: TeamLab): readonly object[] {
-  const { pair, reports } = beginRound(lab);
-  pair.runFor(ROUND_MS);
+  const { cluster, reports } = beginRound(lab);
+  cluster.time.runFor(ROUND_MS);
   return reports();
 }
 
@@ -118,9 +119,9 @@ function workerInThisThread(onLoaded = () => {}): CodeRunner {
   return { start, stop() {}, remove() {} };
 }
 
-async function runUntil(nodes: Pick<StoreClass, 'runFor'>, withinMs: Milliseconds, isDone = () => false) {
+async function runWithWorkers({ time }: { time: VirtualTime }, withinMs: Milliseconds, isDone = () => false) {
   for (let ms = 0; ms < withinMs && !isDone(); ms += SLICE_MS) {
-    nodes.runFor(SLICE_MS);
+    time.runFor(SLICE_MS);
     await setImmediate();
   }
 }
@@ -128,30 +129,31 @@ async function runUntil(nodes: Pick<StoreClass, 'runFor'>, withinMs: Millisecond
 const liveClass: Place = {
   /** A class of five writes a key, loses its leader, and reads the key. */
   async raft(code) {
-    const five = new StoreClass({ nodes: 5 });
+    const cluster = storeCluster();
     const problems: CodeProblem[] = [];
-    const running = five.ranks.map((rank) => {
-      const runAsStep = (step: () => void) => five.machine(rank).node.dispatch(step);
+    const running = indexesOf(cluster).map((index) => {
+      const runAsStep = (step: () => void) => cluster.members[index]!.node.dispatch(step);
       const own = sandboxedRaft({
         code,
         sandbox: workerInThisThread(),
         runAsStep,
         onFailed: (one) => void problems.push(one),
       });
-      five.step(rank, ({ elections }) => elections.useRaft(own.raft));
+      step(cluster, index, ({ elections }) => elections.useRaft(own.raft));
       return own;
     });
-    const until = (isDone: () => boolean) => runUntil(five, ELECTED_WITHIN_MS, () => problems.length > 0 || isDone());
-    const onceLed = async (ask: (follower: number) => KvOutcome[]) => {
-      await until(() => five.leader !== null);
-      const ends = ask(five.living.find((rank) => rank !== five.leader)!);
+    const until = (isDone: () => boolean) =>
+      runWithWorkers(cluster, ELECTED_WITHIN_MS, () => problems.length > 0 || isDone());
+    const onceLed = async (start: (follower: number) => KvOutcome[]) => {
+      await until(() => leaderOf(cluster) !== null);
+      const ends = start(runningOf(cluster).find((index) => index !== leaderOf(cluster))!);
       await until(() => ends.length > 0);
-      await runUntil(five, 1_000, () => problems.length > 0);
-      return { leader: five.leader, outcome: ends[0] };
+      await runWithWorkers(cluster, 1_000, () => problems.length > 0);
+      return { leader: leaderOf(cluster), outcome: ends[0] };
     };
-    const before = await onceLed((rank) => five.put(rank, 'exam', 'Monday'));
-    if (before.leader !== null) five.crash(before.leader);
-    const after = await onceLed((rank) => five.get(rank, 'exam'));
+    const before = await onceLed((index) => startPut(cluster, index, 'exam', 'Monday'));
+    if (before.leader !== null) cluster.members[before.leader]!.crash();
+    const after = await onceLed((index) => startGet(cluster, index, 'exam'));
     for (const { end } of running) end();
     const hasRead = after.outcome !== undefined && 'value' in after.outcome && after.outcome.value === 'Monday';
     const isGood = before.leader !== null && after.leader !== null && hasRead;
@@ -161,7 +163,7 @@ const liveClass: Place = {
   async lab(lab, changedFiles) {
     const problems: CodeProblem[] = [];
     const loading: Promise<void>[] = [];
-    const { pair, reports } = beginRound(lab, (node) => ({
+    const { cluster, reports } = beginRound(lab, (node) => ({
       ownPlayer(host, round, signer) {
         let onLoaded = () => {};
         loading.push(new Promise((resolve) => (onLoaded = resolve)));
@@ -180,7 +182,7 @@ const liveClass: Place = {
       },
     }));
     await Promise.all(loading);
-    await runUntil(pair, ROUND_MS);
+    await runWithWorkers(cluster, ROUND_MS);
     return problems[0] ?? reports();
   },
 };

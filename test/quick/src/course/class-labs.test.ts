@@ -10,12 +10,13 @@ import type { Attendee } from '#src/lesson/lead/presence.ts';
 import { NO_SIDES, sidesFor, withLatecomers } from '#src/lesson/lead/sides.ts';
 import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
 import { MAX_THING_LENGTH } from '#src/room/activity/class-round.ts';
-import { TwoSidedClass } from '../../../support/merge/two-sided-class.ts';
+import { ClassLabTeacher } from '../../../support/merge/class-lab-teacher.ts';
 import { fatesOn, listsOn, quotesIn } from '../../../support/merge/listed-things.ts';
 import { runToEnd } from '#client/platform/time/slices.ts';
 import { type Crdts, KeptReplays } from '#src/lesson/observer/kept-replays.ts';
 import { courseClassLab } from '../../../support/simulated/course-lab.ts';
 import { classLabQuestion } from '#src/lesson/lead/question.ts';
+import { at, idOf, indexesOf } from '../../../support/simulated/clusters.ts';
 
 const oneList = await courseClassLab('one-list-two-sides');
 const sidesDisagree = await courseClassLab('the-sides-disagree');
@@ -43,23 +44,23 @@ const cutsOf = (self: NodeId) =>
 const OWN_CRDT: Crdts = new Map([['crdt', LIGHT_ENGINES.crdt]]);
 
 /** Both sides have had their turn. */
-function splitClass(size = 4, gapMs = (_rank: number) => 1_000): TwoSidedClass {
-  const mesh = new TwoSidedClass(size).open(oneList);
+function splitClass(size = 4, gapMs = (_rank: number) => 1_000): ClassLabTeacher {
+  const teacher = new ClassLabTeacher(size).open(oneList);
   for (const side of ['blue', 'pink']) {
-    if (side === 'pink') mesh.next();
-    for (const rank of mesh.ranks) {
-      mesh.add(rank, `thing ${rank}`);
-      mesh.runFor(gapMs(rank));
+    if (side === 'pink') teacher.next();
+    for (const index of indexesOf(teacher.cluster)) {
+      teacher.add(index, `thing ${index}`);
+      teacher.cluster.time.runFor(gapMs(index));
     }
   }
-  return mesh;
+  return teacher;
 }
 
 /** Each list as its title and its things, with a minus before those that are struck out. */
-const read = (mesh: TwoSidedClass, slide = mesh.liveSlide()) =>
+const read = (teacher: ClassLabTeacher, slide = teacher.liveSlide()) =>
   listsOn(slide).map(
     (list) =>
-      `${mesh.text(list.title)}: ${quotesIn(list)
+      `${teacher.text(list.title)}: ${quotesIn(list)
         .map(({ text, isGone }) => (isGone ? `-${text}` : text))
         .join(', ')}`,
   );
@@ -92,18 +93,18 @@ describe('SIDES-1 the wall', () => {
 });
 
 test('a page offers a few things, and one more to a student who is unplugged', () => {
-  const mesh = new TwoSidedClass(9).open(oneList);
-  mesh.add(0, 'tent');
-  expect(mesh.offers(0).add).toBeNull();
-  mesh.setPlug(0, false);
-  mesh.write(0, mesh.offers(0).add!('map'));
-  expect(mesh.offers(0).add).toBeNull();
+  const teacher = new ClassLabTeacher(9).open(oneList);
+  teacher.add(0, 'tent');
+  expect(teacher.offers(0).add).toBeNull();
+  teacher.setPlug(0, false);
+  teacher.write(0, teacher.offers(0).add!('map'));
+  expect(teacher.offers(0).add).toBeNull();
 });
 
 test('the first slide has every loss beside a CRDT, and tells those on one side from the partition’s', () => {
-  const mesh = splitClass(7, (rank) => (rank < 2 ? 0 : 1_000));
-  const [first] = mesh.conclude(OWN_CRDT).slides;
-  expect([mesh.text(first!.says), ...read(mesh, first), mesh.text(first!.panels[0]!.verdict!.says)])
+  const teacher = splitClass(7, (index) => (index < 2 ? 0 : 1_000));
+  const [first] = teacher.conclude(OWN_CRDT).slides;
+  expect([teacher.text(first!.says), ...read(teacher, first), teacher.text(first!.panels[0]!.verdict!.says)])
     .toMatchInlineSnapshot(`
     [
       "The partition has healed. Last write wins lost 4 of your 7 things. Our own CRDT lost none.",
@@ -115,11 +116,11 @@ test('the first slide has every loss beside a CRDT, and tells those on one side 
 });
 
 test('edits are replayed once, unless one of them turns out not to count', () => {
-  const mesh = splitClass();
-  const [{ edits }, replays, createEngine] = [mesh.seen(), new KeptReplays(), vi.fn(LIGHT_ENGINES.crdt)];
+  const teacher = splitClass();
+  const [{ edits }, replays, createEngine] = [teacher.seen(), new KeptReplays(), vi.fn(LIGHT_ENGINES.crdt)];
   const lengthAfter = (count: number) => {
     const merged = runToEnd(replays.merge(new Map([['crdt', createEngine]]), edits.slice(0, count)));
-    return merged.get('crdt')!.engine.value().list.get(fieldKey(mesh.round, 'apart'))!.length;
+    return merged.get('crdt')!.engine.value().list.get(fieldKey(teacher.round, 'apart'))!.length;
   };
   expect([2, 4, 4].map(lengthAfter)).toEqual([2, 4, 4]);
   // One for each author, and one to read.
@@ -128,11 +129,11 @@ test('edits are replayed once, unless one of them turns out not to count', () =>
 });
 
 test('SIDES-5 a console can’t flood the picture, nor make a result that the server refuses', () => {
-  const mesh = splitClass();
-  const key = fieldKey(mesh.round, 'apart');
-  for (let nth = 0; nth < 50; nth++) mesh.write(0, { do: 'insert', key, position: 0, item: 'x'.repeat(1_000) });
-  mesh.write(0, { do: 'drop', key, position: 0 });
-  const own = fatesOn(mesh.conclude(OWN_CRDT).slides).filter(({ by }) => by === mesh.id(0));
+  const teacher = splitClass();
+  const key = fieldKey(teacher.round, 'apart');
+  for (let nth = 0; nth < 50; nth++) teacher.write(0, { do: 'insert', key, position: 0, item: 'x'.repeat(1_000) });
+  teacher.write(0, { do: 'drop', key, position: 0 });
+  const own = fatesOn(teacher.conclude(OWN_CRDT).slides).filter(({ by }) => by === idOf(teacher.cluster, 0));
   expect([own.length, Math.max(...own.map(({ text }) => text.length))]).toEqual([
     MAX_EDITS_PER_AUTHOR,
     MAX_THING_LENGTH,
@@ -141,36 +142,36 @@ test('SIDES-5 a console can’t flood the picture, nor make a result that the se
 
 describe('SIDES-10', () => {
   test('last write wins is said to have what the phones have', () => {
-    const mesh = new TwoSidedClass(3).open(oneList);
-    mesh.add(2, 'tent');
-    mesh.runFor(3_000);
+    const teacher = new ClassLabTeacher(3).open(oneList);
+    teacher.add(2, 'tent');
+    teacher.cluster.time.runFor(3_000);
     // This student has seen the tent, but writes over an empty list.
-    const { engine } = mesh.machine(0).protocols.engine('lww')!;
+    const { engine } = at(teacher.cluster, 0).engine('lww')!;
     Object.assign(engine['inner'], { currentVersions: new Map() });
-    mesh.add(0, 'map');
-    const [first] = mesh.conclude(OWN_CRDT).slides;
-    const key = fieldKey(mesh.round, 'apart');
-    expect(mesh.machine(2).protocols.engine('lww')!.engine.value().list.get(key)).toEqual(['map']);
-    expect(read(mesh, first)[0]).toBe('Last write wins: -tent, map');
+    teacher.add(0, 'map');
+    const [first] = teacher.conclude(OWN_CRDT).slides;
+    const key = fieldKey(teacher.round, 'apart');
+    expect(at(teacher.cluster, 2).engine('lww')!.engine.value().list.get(key)).toEqual(['map']);
+    expect(read(teacher, first)[0]).toBe('Last write wins: -tent, map');
   });
 
   test('a thing that a console has removed isn’t blamed on the partition, nor said to be in a CRDT', () => {
-    const mesh = splitClass();
-    const key = fieldKey(mesh.round, 'apart');
-    mesh.write(0, { do: 'insert', key, position: 0, item: 'tent' }, { do: 'drop', key, position: 0 });
-    const [first] = mesh.conclude(OWN_CRDT).slides;
-    expect([mesh.text(first!.says), listsOn(first).length]).toEqual([expect.stringContaining('console'), 1]);
+    const teacher = splitClass();
+    const key = fieldKey(teacher.round, 'apart');
+    teacher.write(0, { do: 'insert', key, position: 0, item: 'tent' }, { do: 'drop', key, position: 0 });
+    const [first] = teacher.conclude(OWN_CRDT).slides;
+    expect([teacher.text(first!.says), listsOn(first).length]).toEqual([expect.stringContaining('console'), 1]);
   });
 });
 
 test.for([oneList, sidesDisagree, wrongClock])(
   'if nobody writes in $name, it confirms no answer, and still gets to its idea',
   (lab) => {
-    const mesh = new TwoSidedClass(2).open(lab);
-    for (const _step of lab.steps.slice(1)) mesh.next();
-    const { outcome, slides } = mesh.conclude(OWN_CRDT);
+    const teacher = new ClassLabTeacher(2).open(lab);
+    for (const _step of lab.steps.slice(1)) teacher.next();
+    const { outcome, slides } = teacher.conclude(OWN_CRDT);
     expect([outcome, slides.at(-1)!.idea!.name]).toEqual([null, lab.concept.name]);
-    expect(mesh.text(slides[0]!.says)).toMatch(/^No (things|two)/);
+    expect(teacher.text(slides[0]!.says)).toMatch(/^No (things|two)/);
     expect(
       slides
         .slice(1)
@@ -181,10 +182,10 @@ test.for([oneList, sidesDisagree, wrongClock])(
 );
 
 test('a captain that a console has named before the wall takes no side’s turn away', () => {
-  const mesh = new TwoSidedClass(4).open(sidesDisagree);
-  mesh.write(0, { do: 'set', key: fieldKey(mesh.round, 'captain'), value: 'me' });
-  mesh.runFor(1_000);
-  mesh.next();
-  for (const rank of [2, 3]) mesh.write(rank, firstOffered(mesh.offers(rank), ''));
-  expect(mesh.text(mesh.conclude(OWN_CRDT).slides[1]!.says)).toContain('2 captains');
+  const teacher = new ClassLabTeacher(4).open(sidesDisagree);
+  teacher.write(0, { do: 'set', key: fieldKey(teacher.round, 'captain'), value: 'me' });
+  teacher.cluster.time.runFor(1_000);
+  teacher.next();
+  for (const index of [2, 3]) teacher.write(index, firstOffered(teacher.offers(index), ''));
+  expect(teacher.text(teacher.conclude(OWN_CRDT).slides[1]!.says)).toContain('2 captains');
 });

@@ -6,7 +6,7 @@ import { LABS } from '#src/course/contents.ts';
 import { GLOSSARY, splitAtTerms, termsOf } from '#src/course/glossary.ts';
 import { loadAllPages } from '#src/course/handbook/page.ts';
 import type { Slide } from '#src/room/slides/slide.ts';
-import { TwoSidedClass } from '../../../support/merge/two-sided-class.ts';
+import { ClassLabTeacher } from '../../../support/merge/class-lab-teacher.ts';
 import { courseClassLab, courseLab } from '../../../support/simulated/course-lab.ts';
 import { tellRound } from '../../../support/simulated/told-rounds.ts';
 
@@ -34,12 +34,12 @@ const EXAM_WORDS = {
 
 async function* roundsOf(name: string): AsyncGenerator<readonly Slide[]> {
   if (name === 'one-list-two-sides') {
-    const mesh = new TwoSidedClass(2).open(await courseClassLab(name));
-    mesh.add(0, 'tent');
-    const blueTurn = mesh.liveSlide();
-    mesh.next();
-    mesh.add(1, 'rope');
-    return yield [blueTurn, mesh.liveSlide(), ...mesh.conclude().slides];
+    const teacher = new ClassLabTeacher(2).open(await courseClassLab(name));
+    teacher.add(0, 'tent');
+    const blueTurn = teacher.liveSlide();
+    teacher.next();
+    teacher.add(1, 'rope');
+    return yield [blueTurn, teacher.liveSlide(), ...teacher.conclude().slides];
   }
   const lab = await courseLab(name);
   yield lab.briefing ?? [];

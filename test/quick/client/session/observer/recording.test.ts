@@ -3,7 +3,6 @@ import { replayMoment } from '#src/lesson/observer/class-moment.ts';
 import { boardsOf } from '#src/lesson/observer/class-boards.ts';
 import { recordedTextsOf } from '#src/protocols/board/recorded.ts';
 import { plus } from '../../../../support/merge/actions.ts';
-import { AnnotatingClass } from '../../../../support/simulated/annotating-class.ts';
 import { importTrace } from '#client/session/replay/import-trace.ts';
 import { MemoryStore, Recording, type RecordingOptions, SAME_LESSON_MS } from '#client/session/observer/recording.ts';
 import type { RecordingInfo } from '#client/platform/storage/recording-store.ts';
@@ -15,6 +14,8 @@ import type { RoomCode } from '#src/node/vocabulary.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
 import { randomExecution } from '../../../../support/simulated/random-execution.ts';
 import { traceIndexOf, TraceBuilder } from '../../../../support/traces/trace-builder.ts';
+import { eventsOf } from '../../../../support/simulated/clusters.ts';
+import { watchedCluster } from '../../../../support/simulated/board-cluster.ts';
 
 const [A, TEACHER, OTHER_TEACHER] = [testNodeId(0), testNodeId(99), testNodeId(98)];
 const OTHER_ROOM = 'TETHER' as RoomCode;
@@ -155,15 +156,15 @@ describe('a recording', () => {
   });
 
   test.each([100, 4])('WATCHED-1 the board’s edits are in the file, which keeps %i of 8 events', async (maxEvents) => {
-    const mesh = new AnnotatingClass(2);
+    const { page } = watchedCluster(2);
     const sut = await recorded([], { limits: { maxBytes: 1e9, maxEvents } });
-    for (const rank of mesh.ranks) {
-      mesh.write(rank, plus(1));
-      sut.addBoardText(mesh.page.recordedTexts.at(-1)!);
-      for (const event of EVENTS.slice(4 * rank, 4 * rank + 4)) sut.addEvent(event);
+    for (const index of [0, 1]) {
+      page.watchEdit(index, plus(1));
+      sut.addBoardText(page.recordedTexts.at(-1)!);
+      for (const event of EVENTS.slice(4 * index, 4 * index + 4)) sut.addEvent(event);
       await sut.save();
     }
-    const opened = await importTrace((await sut.export(() => recordedTextsOf(0, mesh.page.board.log.content))).file);
+    const opened = await importTrace((await sut.export(() => recordedTextsOf(0, page.board.log.content))).file);
     expect(opened.ok && boardsOf(opened.traceIndex).edition(0).edits).toHaveLength(2);
   });
 

@@ -18,18 +18,12 @@ import { MAX_OPERATION_BYTES } from '#src/protocols/merge/effect.ts';
 import { anyWords } from '../../../../support/merge/any-text.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { FATAL_KEY, throwingEngine, WAYS_TO_THROW } from '../../../../support/merge/throwing-engine.ts';
-import { BoardClass } from './board-class.ts';
 import { FakeBoard, FakeTextarea } from './fake-textarea.ts';
+import { at, idOf } from '../../../../support/simulated/clusters.ts';
+import { boardCluster, write } from '../../../../support/simulated/board-cluster.ts';
 
 const type = (text: string): BoardAction => ({ do: 'type', key: 'note', position: 0, text });
 const count = (key: string): BoardAction => ({ do: 'increment', key, by: 1 });
-
-/** Every node is linked to the first. */
-function linkedClass(nodes: number, engines = OUR_ENGINES): BoardClass {
-  const boards = new BoardClass(nodes, undefined, engines);
-  for (let index = 1; index < nodes; index++) boards.link(0, index);
-  return boards;
-}
 
 describe('an engine that fails', () => {
   const oversized: EngineFactory = (world) =>
@@ -41,18 +35,18 @@ describe('an engine that fails', () => {
     ...WAYS_TO_THROW.map((moment) => [moment, throwingEngine(moment)] as const),
     ['sending', oversized] as const,
   ])('GUARD-1 BOARD-20 while %s stops with its reason, and leaves the others in step', (moment, failing) => {
-    const boards = linkedClass(2, [...OUR_ENGINES, failing]);
+    const cluster = boardCluster(2, [...OUR_ENGINES, failing]);
     for (const action of [count(FATAL_KEY), type('a')])
       for (const index of [1, 0]) {
-        boards.edit(index, action);
-        boards.time.runFor(500);
+        write(cluster, index, action);
+        cluster.time.runFor(500);
       }
     for (const index of [0, 1])
       for (const name of ['lww', 'siblings', 'crdt'] as const) {
-        const { text, counter } = boards.board(index).engine(name)!.engine.value();
+        const { text, counter } = at(cluster, index).engine(name)!.engine.value();
         expect([text.get('note'), counter.get(FATAL_KEY)]).toEqual(['aa', 2]);
       }
-    expect(boards.board(0).engine('yjs')!.engine.failure).toBe(
+    expect(at(cluster, 0).engine('yjs')!.engine.failure).toBe(
       moment === 'sending' ? 'Its operation is too large to send.' : 'out of order',
     );
   });
@@ -120,11 +114,12 @@ describe('what is drawn of a string', () => {
 });
 
 test('BOARD-21 an author’s latest name reaches a node that never met them', () => {
-  const boards = linkedClass(2);
+  const cluster = boardCluster(2);
   for (const name of ['Otter', 'Vole']) {
-    boards.board(1).ownName = () => name;
-    boards.edit(1, type('a'), type('b'));
+    at(cluster, 1).ownName = () => name;
+    write(cluster, 1, type('a'), type('b'));
+    cluster.time.runFor(10);
   }
-  boards.time.runFor(3_000);
-  expect(boards.board(0).authorNames.get(boards.members[1]!.id)).toBe('Vole');
+  cluster.time.runFor(3_000);
+  expect(at(cluster, 0).authorNames.get(idOf(cluster, 1))).toBe('Vole');
 });

@@ -5,21 +5,22 @@ import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
-import { StoreClass } from '../../../../support/simulated/store-class.ts';
 import { tries } from '../../../../support/tries.ts';
+import { eventsOf, reload } from '../../../../support/simulated/clusters.ts';
+import { leaderOf, put, storeCluster } from '../../../../support/simulated/store-cluster.ts';
 
 /** The events of a class whose leaders crash and restart, so that logs are restored and have many terms. */
-function annotationsOf(seed: number): TraceEvent[] {
-  const room = new StoreClass({ seed });
+function annotationsWithCrashes(seed: number): TraceEvent[] {
+  const cluster = storeCluster({ seed });
   for (let leaders = 0; leaders < 4; leaders++) {
-    const leader = room.leader!;
-    for (let i = 0; i < 3; i++) room.ended(room.put(leader, 'x', i));
-    room.crash(leader);
-    room.runFor(3_000);
-    room.restart(leader);
-    room.runFor(1_000);
+    const leader = leaderOf(cluster)!;
+    for (let i = 0; i < 3; i++) put(cluster, leader, 'x', i);
+    cluster.members[leader]!.crash();
+    cluster.time.runFor(3_000);
+    reload(cluster, leader);
+    cluster.time.runFor(1_000);
   }
-  return room.events.filter(({ type }) => type === 'annotation');
+  return eventsOf(cluster).filter(({ type }) => type === 'annotation');
 }
 
 /**
@@ -47,7 +48,7 @@ function watched(...events: TraceEvent[]) {
 
 test('of a configuration that keeps every rule nothing is told, whatever of it is missed or comes late', () => {
   for (let seed = 1; seed <= tries(1, 5); seed++) {
-    const annotations = annotationsOf(seed);
+    const annotations = annotationsWithCrashes(seed);
     for (let way = 0; way < tries(15, 200); way++) {
       const random = new Random(`${seed} ${way}`);
       const { watch } = watched(...(way === 0 ? annotations : heard(annotations, random)));

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import template from '#src/course/template/lab.ts';
 import type { Seen } from '#src/lesson/lab-kit/history.ts';
-import { type LabNode, protocolDefinitionOf } from '#src/lesson/lab-kit/lab-node.ts';
+import { protocolDefinitionOf } from '#src/lesson/lab-kit/lab-node.ts';
 import { ownPicture, teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
 import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
 import { defaultSettings, markedRight } from '#src/lesson/lab-kit/question.ts';
@@ -11,11 +11,21 @@ import type { Node } from '#src/node/runtime/node.ts';
 import type { Slide, TimePicture } from '#src/room/slides/slide.ts';
 import { textOf, type Words } from '#src/room/slides/words.ts';
 import { courseLab } from '../../../../support/simulated/course-lab.ts';
-import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
 import { tellRound } from '../../../../support/simulated/told-rounds.ts';
 import type { PlayerGroup } from '#src/lesson/lab-kit/players.ts';
 import { defineLabWith, defineLab } from '#src/lesson/lab-kit/define-lab.ts';
 import { choice } from '#src/lesson/lab-kit/choice.ts';
+import {
+  annotationsOf,
+  at,
+  idOf,
+  idsOf,
+  orderedCluster,
+  reload,
+  sendsOf,
+  step,
+  stepAll,
+} from '../../../../support/simulated/clusters.ts';
 
 /** What the kit gives a lab that draws nothing itself. */
 
@@ -157,20 +167,20 @@ test('LAB-41 during a round, the projector shows no report, body or crash, and a
 });
 
 test('LAB-42 a crashed node’s last message arrives, and it stays crashed and in its group after a reload', () => {
-  const room = new RankedClass<LabNode>({ nodes: 4, protocols: (node) => node.add(protocolDefinitionOf(passItOn)) });
-  const group = [0, 1, 2, 3].map((rank) => room.id(rank));
+  const cluster = orderedCluster({ nodes: 4, protocols: (node) => node.add(protocolDefinitionOf(passItOn)) });
+  const group = idsOf(cluster);
   const assignment = { number: 1, group, gone: [], secret: {}, settings: defaultSettings(passItOn) };
-  for (const rank of group.keys()) room.step(rank, (node) => node.assign(assignment));
-  room.step(0, (node) => node.choose('first', room.id(1)));
-  room.runFor(1_000);
-  room.crash(0);
-  room.restart(0);
-  room.step(0, (node) => node.assign(assignment));
-  room.runFor(1_000);
+  stepAll(cluster, (node) => node.assign(assignment));
+  step(cluster, 0, (node) => node.choose('first', idOf(cluster, 1)));
+  cluster.time.runFor(1_000);
+  reload(cluster, 0);
+  step(cluster, 0, (node) => node.assign(assignment));
+  cluster.time.runFor(1_000);
 
-  const hasNews = (rank: number) => room.annotations('told', rank).some(({ detail }) => detail['hasNews'] === true);
+  const hasNews = (index: number) =>
+    annotationsOf(cluster, 'told', index).some(({ detail }) => detail['hasNews'] === true);
   expect([1, 2, 3].map(hasNews)).toEqual([true, false, false]);
-  expect([room.annotations('out'), room.machine(0).protocols.pendingChoices()]).toEqual([[], []]);
+  expect([annotationsOf(cluster, 'out'), at(cluster, 0).pendingChoices()]).toEqual([[], []]);
 });
 
 test('LAB-42 after `crash`, a node sends, asks, reports and handles nothing', () => {
@@ -186,13 +196,12 @@ test('LAB-42 after `crash`, a node sends, asks, reports and handles nothing', ()
     news: () => expect.unreachable('only a crashed node sends or gets this'),
   });
   const protocols = (node: Node) => node.add(protocolDefinitionOf({ ...passItOn, create }));
-  const room = new RankedClass<LabNode>({ nodes: 2, protocols });
-  const group = [room.id(0), room.id(1)];
-  for (const rank of [0, 1])
-    room.step(rank, (node) => node.assign({ number: 1, group, gone: [], secret: {}, settings: {} }));
-  room.runFor(1_000);
+  const cluster = orderedCluster({ nodes: 2, protocols });
+  const group = idsOf(cluster);
+  stepAll(cluster, (node) => node.assign({ number: 1, group, gone: [], secret: {}, settings: {} }));
+  cluster.time.runFor(1_000);
 
-  expect(room.annotations('told', 0).map(({ detail }) => detail['crashed'])).toEqual([true]);
-  expect([0, 1].map((rank) => room.machine(rank).protocols.pendingChoices().length)).toEqual([0, 1]);
-  expect([room.sent(0), room.sent(1)]).toEqual([0, 1]);
+  expect(annotationsOf(cluster, 'told', 0).map(({ detail }) => detail['crashed'])).toEqual([true]);
+  expect([0, 1].map((index) => at(cluster, index).pendingChoices().length)).toEqual([0, 1]);
+  expect([sendsOf(cluster, 0).length, sendsOf(cluster, 1).length]).toEqual([0, 1]);
 });

@@ -24,79 +24,78 @@ import { encodeBody } from '#src/node/wire/frame.ts';
 import { MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';
 import { anyAction, shown } from '../../../../support/merge/merge-session.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
-import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
 import { signedBatches } from '../../../../support/merge/signed-batches.ts';
 import { tries } from '../../../../support/tries.ts';
 import { add, erase, set } from '../../../../support/merge/actions.ts';
+import {
+  annotationsOf,
+  at,
+  eventsOf,
+  idOf,
+  indexesOf,
+  line,
+  link,
+  type OrderedOptions,
+  reload,
+  sendsOf,
+  split,
+  step,
+  stepAll,
+} from '../../../../support/simulated/clusters.ts';
+import { type BoardCluster, boardCluster, write } from '../../../../support/simulated/board-cluster.ts';
 
 const LWW: EngineFactory = (world) => new LastWriteWins('lww', world);
 const CRDT: EngineFactory = () => new CrdtEngine();
 
 /** Boards without links. Tests open them. */
-class BoardClass extends RankedClass<Board> {
-  constructor(nodes = 2, enginesOf = (_rank: number) => [LWW, CRDT], maxWriteMs = 20) {
-    super({
-      nodes,
-      linked: false,
-      maxWriteMs,
-      ranking: (ids) => ids,
-      protocols: (node, _incarnation, rank) => node.add(boardProtocolOf(enginesOf(rank))),
-    });
-  }
+const unlinked = (nodes = 2, engines: readonly EngineFactory[] = [LWW, CRDT], options?: OrderedOptions<Board>) =>
+  boardCluster(nodes, engines, { links: [], maxWriteMs: 20, ...options });
 
-  board(rank: number): Board {
-    return this.machine(rank).protocols;
-  }
+/** Boards whose engines differ. */
+const mixed = (enginesOf: (index: number) => EngineFactory[]) =>
+  unlinked(3, [], { protocols: (node, _incarnation, index) => node.add(boardProtocolOf(enginesOf(index))) });
 
-  /** The items of the set that all tests use. */
-  items(rank: number, engine: 'lww' | 'crdt' = 'crdt'): readonly string[] {
-    return this.board(rank).engine(engine)!.engine.value().set.get('k') ?? [];
-  }
+/** The items of the set that all tests use. */
+const itemsAt = (cluster: BoardCluster, index: number, engine: 'lww' | 'crdt' = 'crdt') =>
+  at(cluster, index).engine(engine)!.engine.value().set.get('k') ?? [];
 
-  chain(): void {
-    for (const rank of this.ranks.slice(1)) this.link(rank - 1, rank);
-  }
-
-  told(kind: string): number {
-    return this.events.filter((event) => event.type === 'send' && event.kind === kind).length;
-  }
-}
+const sentCount = (cluster: BoardCluster, kind: string) => sendsOf(cluster).filter((sent) => sent.kind === kind).length;
 
 describe('an edit', () => {
   test('shows at once at its author, and soon at all others, over a chain of links', () => {
-    const mesh = new BoardClass(3);
-    mesh.chain();
-    const { edit, at } = mesh.board(0).edit(add('a'));
-    expect([edit, at]).toEqual([`${mesh.id(0)}/1/1`, mesh.machine(0).wallClock.now()]);
-    expect(mesh.items(0)).toEqual(['a']);
-    mesh.runFor(150);
-    expect([mesh.items(1), mesh.items(2)]).toEqual([['a'], ['a']]);
+    const cluster = unlinked(3);
+    link(cluster, ...line(3));
+    const { edit, at: madeAt } = at(cluster, 0).edit(add('a'));
+    expect([edit, madeAt]).toEqual([`${idOf(cluster, 0)}/1/1`, cluster.members[0]!.wallClock.now()]);
+    expect(itemsAt(cluster, 0)).toEqual(['a']);
+    cluster.time.runFor(150);
+    expect([itemsAt(cluster, 1), itemsAt(cluster, 2)]).toEqual([['a'], ['a']]);
   });
 
   test.each(['ab', 'abcdefghij'])('of %s the first leaves at once, the rest together', (word) => {
-    const mesh = new BoardClass(2, () => [CRDT], 0);
-    mesh.link(0, 1);
-    mesh.runFor(1_000);
+    const cluster = unlinked(2, [CRDT], { maxWriteMs: 0 });
+    link(cluster, [0, 1]);
+    cluster.time.runFor(1_000);
     const letters = [...word];
     for (const letter of letters) {
-      mesh.board(0).edit(add(letter));
-      mesh.runFor(1);
+      at(cluster, 0).edit(add(letter));
+      cluster.time.runFor(1);
     }
-    mesh.runFor(12 - letters.length);
-    expect([mesh.items(1), mesh.told('tell')]).toEqual([['a'], 1]);
-    mesh.runFor(SEND_WINDOW_MS + 10);
-    expect([mesh.items(1), mesh.told('tell')]).toEqual([letters, 2]);
+    cluster.time.runFor(12 - letters.length);
+    expect([itemsAt(cluster, 1), sentCount(cluster, 'tell')]).toEqual([['a'], 1]);
+    cluster.time.runFor(SEND_WINDOW_MS + 10);
+    expect([itemsAt(cluster, 1), sentCount(cluster, 'tell')]).toEqual([letters, 2]);
   });
 
   test('nobody is told what they have told, though it goes together with others', () => {
-    const mesh = new BoardClass(3, () => [CRDT], 0);
-    mesh.chain();
-    mesh.runFor(1_000);
-    for (const [rank, item] of ['b', 'a', 'c'].entries()) mesh.board(rank).edit(add(item));
-    mesh.runFor(500);
+    const cluster = unlinked(3, [CRDT], { maxWriteMs: 0 });
+    link(cluster, ...line(3));
+    cluster.time.runFor(1_000);
+    for (const [index, item] of ['b', 'a', 'c'].entries()) at(cluster, index).edit(add(item));
+    cluster.time.runFor(500);
     // The middle board sends its own edit to both others, and forwards each one's edit to the other.
-    expect([mesh.told('tell'), mesh.annotations('repaired').length]).toEqual([6, 0]);
-    expect(mesh.ranks.map((rank) => mesh.board(rank).records.length)).toEqual([3, 3, 3]);
+    expect([sentCount(cluster, 'tell'), annotationsOf(cluster, 'repaired').length]).toEqual([6, 0]);
+    expect(indexesOf(cluster).map((index) => at(cluster, index).records.length)).toEqual([3, 3, 3]);
   });
 
   test.each<[string, unknown]>([
@@ -110,13 +109,13 @@ describe('an edit', () => {
     ['a position before the first', erase(-1, 1)],
     ['too long an erasure', erase(0, 4_001)],
   ])('BOARD-2 that is none is refused with a sentence, and nothing happens: %s', (_, action) => {
-    const board = new BoardClass(1).board(0);
+    const board = at(unlinked(1), 0);
     expect(() => board.edit(action)).toThrowErrorMatchingSnapshot();
     expect([board.records.length, board['store'].bytes]).toEqual([0, 0]);
   });
 
   test('BOARD-2 has to have room: a full board says what there is too much of', () => {
-    const board = new BoardClass(1, () => [LWW]).board(0);
+    const board = at(unlinked(1, [LWW]), 0);
     const fill = () => {
       for (let i = 0; i < MAX_CONTENT_BYTES / 500; i++)
         board.edit({ do: 'set', key: `k${i}`, value: 'x'.repeat(1_000) });
@@ -133,158 +132,153 @@ describe('an edit', () => {
   });
 
   test('BOARD-3 is acknowledged when it is durable, and then survives a crash that leaves the disk', () => {
-    const mesh = new BoardClass(2, () => [CRDT], 1_000);
+    const cluster = unlinked(2, [CRDT], { maxWriteMs: 1_000 });
     const acknowledged: string[] = [];
-    const edits = ['a', 'b', 'c'].map((item) => mesh.board(0).edit(add(item), (id) => acknowledged.push(id)));
+    const edits = ['a', 'b', 'c'].map((item) => at(cluster, 0).edit(add(item), (id) => acknowledged.push(id)));
     expect(acknowledged).toEqual([]);
-    mesh.runFor(1_000);
+    cluster.time.runFor(1_000);
     expect(acknowledged).toEqual(edits.map(({ edit }) => edit));
-    mesh.link(0, 1);
-    mesh.runFor(5_000);
+    link(cluster, [0, 1]);
+    cluster.time.runFor(5_000);
     // Edits that it received are also on its disk, even if their authors are gone for good.
-    for (const rank of [0, 1]) {
-      for (const each of [0, 1]) mesh.crash(each);
-      mesh.restart(rank);
-      expect(mesh.items(rank)).toEqual(['a', 'b', 'c']);
-      expect(mesh.board(rank).seen).toEqual(new Map([[`${mesh.id(0)}/1`, 3]]));
+    for (const index of [0, 1]) {
+      for (const each of [0, 1]) cluster.members[each]!.crash();
+      reload(cluster, index);
+      expect(itemsAt(cluster, index)).toEqual(['a', 'b', 'c']);
+      expect(at(cluster, index).seen).toEqual(new Map([[`${idOf(cluster, 0)}/1`, 3]]));
     }
-    expect(mesh.board(1).edit(add('d')).edit).toBe(`${mesh.id(1)}/2/1`);
+    expect(at(cluster, 1).edit(add('d')).edit).toBe(`${idOf(cluster, 1)}/2/1`);
   });
 
   test('BOARD-27 costs its receiver no write of its own', () => {
-    const mesh = new BoardClass(2, () => [CRDT], 0);
-    mesh.link(0, 1);
-    mesh.runFor(1_000);
-    const writes = () => mesh.events.filter(({ type, node }) => type === 'store' && node === mesh.id(1)).length;
+    const cluster = unlinked(2, [CRDT], { maxWriteMs: 0 });
+    link(cluster, [0, 1]);
+    cluster.time.runFor(1_000);
+    const writes = () => eventsOf(cluster, 1).filter(({ type }) => type === 'store').length;
     const before = writes();
     for (let nth = 0; nth < 40; nth++) {
-      mesh.board(0).edit(add(`${nth}`));
-      mesh.runFor(50);
+      at(cluster, 0).edit(add(`${nth}`));
+      cluster.time.runFor(50);
     }
-    expect(mesh.items(1)).toHaveLength(40);
+    expect(itemsAt(cluster, 1)).toHaveLength(40);
     expect(writes() - before).toBeLessThanOrEqual(8);
   });
 
   test('BOARD-27 is stored together with the edits of others that it builds on', () => {
-    const mesh = new BoardClass(2, () => [CRDT], 0);
-    mesh.link(0, 1);
-    mesh.runFor(500);
-    mesh.board(0).edit(add('question'));
-    mesh.runFor(50);
-    mesh.board(1).edit(add('reply'));
-    mesh.runFor(1);
-    for (const rank of mesh.ranks) mesh.crash(rank);
-    mesh.restart(1);
-    expect(mesh.items(1)).toEqual(['question', 'reply']);
+    const cluster = unlinked(2, [CRDT], { maxWriteMs: 0 });
+    link(cluster, [0, 1]);
+    cluster.time.runFor(500);
+    at(cluster, 0).edit(add('question'));
+    cluster.time.runFor(50);
+    at(cluster, 1).edit(add('reply'));
+    cluster.time.runFor(1);
+    for (const index of indexesOf(cluster)) cluster.members[index]!.crash();
+    reload(cluster, 1);
+    expect(itemsAt(cluster, 1)).toEqual(['question', 'reply']);
   });
 
   test('BOARD-4 is back from the others after the disk is lost', () => {
-    const mesh = new BoardClass(2);
-    mesh.link(0, 1);
-    mesh.board(0).edit(add('a'));
-    mesh.runFor(1_000);
-    mesh.crash(0);
-    mesh.restart(0, false);
-    expect(mesh.items(0)).toEqual([]);
-    mesh.runFor(1_000);
+    const cluster = unlinked(2);
+    link(cluster, [0, 1]);
+    at(cluster, 0).edit(add('a'));
+    cluster.time.runFor(1_000);
+    reload(cluster, 0, false);
+    expect(itemsAt(cluster, 0)).toEqual([]);
+    cluster.time.runFor(1_000);
     // It treats its earlier incarnation as another author.
-    mesh.board(0).edit(add('b'));
-    mesh.runFor(1_000);
-    expect([mesh.items(0), mesh.items(1)]).toEqual(Array(2).fill(['a', 'b']));
+    at(cluster, 0).edit(add('b'));
+    cluster.time.runFor(1_000);
+    expect([itemsAt(cluster, 0), itemsAt(cluster, 1)]).toEqual(Array(2).fill(['a', 'b']));
   });
 });
 
 describe('what was missed', () => {
   test('is found by comparing, both ways, and passed on; between equals only digests are sent', () => {
-    const mesh = new BoardClass(4);
-    for (const [a, b] of [
-      [0, 1],
-      [2, 3],
-    ] as const)
-      mesh.link(a, b);
-    for (const rank of [0, 3]) mesh.board(rank).edit(add(`${rank}`));
-    mesh.runFor(2_000);
-    mesh.link(1, 2);
-    mesh.runFor(3_000);
-    expect(mesh.ranks.map((rank) => mesh.items(rank))).toEqual(Array(4).fill(['0', '3']));
-    expect(mesh.board(0).ledger()).toEqual(mesh.board(3).ledger());
-    const [repairs, digests] = [mesh.told('repair'), mesh.told('digest')];
-    mesh.runFor(10_000);
-    expect(mesh.told('repair')).toBe(repairs);
-    expect(mesh.told('digest') - digests).toBeLessThanOrEqual(40);
+    const cluster = unlinked(4);
+    link(cluster, [0, 1], [2, 3]);
+    for (const index of [0, 3]) at(cluster, index).edit(add(`${index}`));
+    cluster.time.runFor(2_000);
+    link(cluster, [1, 2]);
+    cluster.time.runFor(3_000);
+    expect(indexesOf(cluster).map((index) => itemsAt(cluster, index))).toEqual(Array(4).fill(['0', '3']));
+    expect(at(cluster, 0).ledger()).toEqual(at(cluster, 3).ledger());
+    const [repairs, digests] = [sentCount(cluster, 'repair'), sentCount(cluster, 'digest')];
+    cluster.time.runFor(10_000);
+    expect(sentCount(cluster, 'repair')).toBe(repairs);
+    expect(sentCount(cluster, 'digest') - digests).toBeLessThanOrEqual(40);
   });
 
   test('comes in parts that fit into a frame, and on until there is no more', () => {
-    const mesh = new BoardClass(2, () => [LWW]);
-    for (let i = 0; i < 300; i++) mesh.board(0).edit(set(`${i}`.padEnd(1_000, 'x')));
-    mesh.link(0, 1);
-    mesh.runFor(5_000);
+    const cluster = unlinked(2, [LWW]);
+    for (let i = 0; i < 300; i++) at(cluster, 0).edit(set(`${i}`.padEnd(1_000, 'x')));
+    link(cluster, [0, 1]);
+    cluster.time.runFor(5_000);
     // More than fits into one reply.
-    expect(mesh.board(1).records.length).toBe(300);
-    expect(mesh.told('repair')).toBeGreaterThan(3);
+    expect(at(cluster, 1).records.length).toBe(300);
+    expect(sentCount(cluster, 'repair')).toBeGreaterThan(3);
   });
 
   test('whoever compares is told first what waits to be told', () => {
-    const mesh = new BoardClass(2, () => [CRDT], 0);
-    mesh.link(0, 1);
-    mesh.runFor(1_000);
-    for (const item of ['a', 'b']) mesh.board(0).edit(add(item));
+    const cluster = unlinked(2, [CRDT], { maxWriteMs: 0 });
+    link(cluster, [0, 1]);
+    cluster.time.runFor(1_000);
+    for (const item of ['a', 'b']) at(cluster, 0).edit(add(item));
     const digest = { type: 'digest' as const, chains: [], forked: [], isReply: true };
-    mesh.step(0, (board) => board.receive(mesh.id(1), digest));
-    mesh.runFor(SEND_WINDOW_MS - 1);
-    expect([mesh.board(1).records.length, mesh.annotations('repaired').length]).toEqual([2, 0]);
+    step(cluster, 0, (board) => board.receive(idOf(cluster, 1), digest));
+    cluster.time.runFor(SEND_WINDOW_MS - 1);
+    expect([at(cluster, 1).records.length, annotationsOf(cluster, 'repaired').length]).toEqual([2, 0]);
   });
 
   test('what has come meanwhile is not kept again, and nobody hears of a change', () => {
-    const mesh = new BoardClass();
+    const cluster = unlinked();
     let changes = 0;
-    const forget = mesh.board(1).onChange(() => (changes += 1));
+    const forget = at(cluster, 1).onChange(() => (changes += 1));
     const told: BoardMessage[] = [];
-    const receive = mesh.board(1).receive.bind(mesh.board(1));
-    mesh.board(1).receive = (from, message) => {
+    const receive = at(cluster, 1).receive.bind(at(cluster, 1));
+    at(cluster, 1).receive = (from, message) => {
       told.push(message);
       receive(from, message);
     };
-    mesh.link(0, 1);
-    mesh.board(0).edit(add('a'));
-    mesh.runFor(1_000);
-    const storedBytes = mesh.board(1)['store'].bytes;
+    link(cluster, [0, 1]);
+    at(cluster, 0).edit(add('a'));
+    cluster.time.runFor(1_000);
+    const storedBytes = at(cluster, 1)['store'].bytes;
     expect(changes).toBe(1);
-    for (const message of told) mesh.step(1, () => receive(mesh.id(0), message));
-    expect([mesh.board(1)['store'].bytes, changes]).toEqual([storedBytes, 1]);
+    for (const message of told) step(cluster, 1, () => receive(idOf(cluster, 0), message));
+    expect([at(cluster, 1)['store'].bytes, changes]).toEqual([storedBytes, 1]);
     forget();
-    mesh.board(1).edit(add('b'));
+    at(cluster, 1).edit(add('b'));
     expect(changes).toBe(1);
   });
 
   test('nobody is told what they have said that they have', () => {
-    const mesh = new BoardClass(2, () => [CRDT], 0);
-    mesh.link(0, 1);
-    mesh.runFor(1_000);
+    const cluster = unlinked(2, [CRDT], { maxWriteMs: 0 });
+    link(cluster, [0, 1]);
+    cluster.time.runFor(1_000);
     const told = (has: number) => {
-      const before = mesh.told('tell');
-      const chains: BoardMessageOf<'digest'>['chains'] = [[mesh.id(0), 1, has, new Uint8Array()]];
-      mesh.step(0, (board) => {
-        board.receive(mesh.id(1), { type: 'digest', chains, forked: [], isReply: true });
+      const before = sentCount(cluster, 'tell');
+      const chains: BoardMessageOf<'digest'>['chains'] = [[idOf(cluster, 0), 1, has, new Uint8Array()]];
+      step(cluster, 0, (board) => {
+        board.receive(idOf(cluster, 1), { type: 'digest', chains, forked: [], isReply: true });
         board.edit(add('a'));
       });
-      mesh.runFor(500);
-      return mesh.told('tell') - before;
+      cluster.time.runFor(500);
+      return sentCount(cluster, 'tell') - before;
     };
     expect([told(0), told(1), told(3)]).toEqual([1, 1, 0]);
   });
 
   test('BOARD-6 no edit counts as seen before those that its author had seen, its own and others’', () => {
-    const mesh = new BoardClass(3);
-    mesh.link(0, 1);
-    mesh.board(0).edit(add('question'));
-    mesh.runFor(1_000);
-    mesh.link(1, 2);
-    mesh.board(1).edit(add('answer'));
-    mesh.runFor(50);
-    expect([mesh.board(2).records.length, mesh.board(2).seen.size]).toEqual([0, 0]);
-    mesh.runFor(1_000);
-    expect(mesh.board(2).seen).toEqual(mesh.board(1).seen);
+    const cluster = unlinked(3);
+    link(cluster, [0, 1]);
+    at(cluster, 0).edit(add('question'));
+    cluster.time.runFor(1_000);
+    link(cluster, [1, 2]);
+    at(cluster, 1).edit(add('answer'));
+    cluster.time.runFor(50);
+    expect([at(cluster, 2).records.length, at(cluster, 2).seen.size]).toEqual([0, 0]);
+    cluster.time.runFor(1_000);
+    expect(at(cluster, 2).seen).toEqual(at(cluster, 1).seen);
   });
 });
 
@@ -296,59 +290,59 @@ describe('authors', () => {
 
   /** Three linked boards, and a fourth node that says whatever the test wants, and can only sign in its own name. */
   function withLiar(engines: readonly EngineFactory[] = [LWW, CRDT]) {
-    const mesh = new BoardClass(4, () => [...engines]);
-    mesh.crash(3);
-    mesh.link(0, 1);
-    mesh.link(1, 2);
-    const liar = { node: mesh.id(3), incarnation: 1 };
-    const say = (to: number, message: BoardMessage) => mesh.step(to, (board) => board.receive(liar.node, message));
+    const cluster = unlinked(4, engines);
+    cluster.members[3]!.crash();
+    link(cluster, ...line(3));
+    const liar = { node: idOf(cluster, 3), incarnation: 1 };
+    const say = (to: number, message: BoardMessage) => step(cluster, to, (board) => board.receive(liar.node, message));
     const tell = (to: number, ...edits: WireEdit[][]) =>
       say(to, { type: 'tell', batches: signedBatches(edits, liar.node) });
-    const everybodysItems = () => [0, 1, 2].map((rank) => mesh.items(rank).join());
-    return { mesh, liar, say, tell, everybodysItems };
+    const everybodysItems = () => [0, 1, 2].map((index) => itemsAt(cluster, index).join());
+    return { cluster, liar, say, tell, everybodysItems };
   }
 
   test('BOARD-12 an edit in another’s name is refused, and doesn’t displace the real one', () => {
-    const { mesh, tell, everybodysItems } = withLiar();
-    tell(1, [editOf({ node: mesh.id(0), incarnation: 1 }, 1, 'forged')]);
-    mesh.board(0).edit(add('real'));
-    mesh.runFor(3_000);
+    const { cluster, tell, everybodysItems } = withLiar();
+    tell(1, [editOf({ node: idOf(cluster, 0), incarnation: 1 }, 1, 'forged')]);
+    at(cluster, 0).edit(add('real'));
+    cluster.time.runFor(3_000);
     expect(everybodysItems()).toEqual(['real', 'real', 'real']);
-    expect(mesh.annotations('refused')).toMatchObject([{ detail: { what: 'signature' } }]);
+    expect(annotationsOf(cluster, 'refused')).toMatchObject([{ detail: { what: 'signature' } }]);
   });
 
   test('BOARD-28 an early batch is verified once, on arrival, and a false one ends its message', () => {
-    const { mesh, liar, say } = withLiar();
-    const checks = vi.spyOn(mesh.board(1)['host'], 'hasSigned');
-    const answer = { ...editOf(liar, 1, 'answer'), causes: [{ node: mesh.id(0), incarnation: 1, count: 1 }] };
-    const [signed, forged] = [liar.node, mesh.id(2)].map((signer) => signedBatches([[answer]], signer)[0]!);
+    const { cluster, liar, say } = withLiar();
+    const checks = vi.spyOn(at(cluster, 1)['host'], 'hasSigned');
+    const answer = { ...editOf(liar, 1, 'answer'), causes: [{ node: idOf(cluster, 0), incarnation: 1, count: 1 }] };
+    const [signed, forged] = [liar.node, idOf(cluster, 2)].map((signer) => signedBatches([[answer]], signer)[0]!);
     say(1, { type: 'tell', batches: [signed!, signed!, forged!, forged!] });
     expect(checks.mock.results.map(({ value }) => value)).toEqual([true, false]);
-    expect(mesh.events.filter(({ type }) => type === 'drop')).toMatchObject([{ peer: liar.node, reason: 'signature' }]);
-    mesh.board(0).edit(add('question'));
-    mesh.runFor(150);
-    expect([mesh.items(1).length, checks.mock.calls.length]).toEqual([2, 3]);
+    expect(eventsOf(cluster).filter(({ type }) => type === 'drop')).toMatchObject([
+      { peer: liar.node, reason: 'signature' },
+    ]);
+    at(cluster, 0).edit(add('question'));
+    cluster.time.runFor(150);
+    expect([itemsAt(cluster, 1).length, checks.mock.calls.length]).toEqual([2, 3]);
   });
 
   test('BOARD-12 a node that passes a batch on can’t change it', () => {
-    const { mesh, say } = withLiar();
-    const author = { node: mesh.id(0), incarnation: 1 };
+    const { cluster, say } = withLiar();
+    const author = { node: idOf(cluster, 0), incarnation: 1 };
     const [batch] = signedBatches([[editOf(author, 1, 'real')]]);
     say(1, { type: 'tell', batches: [{ ...batch!, edits: [encodeEdit(editOf(author, 1, 'changed'))] }] });
-    expect(mesh.items(1)).toEqual([]);
+    expect(itemsAt(cluster, 1)).toEqual([]);
     say(1, { type: 'tell', batches: [batch!] });
-    expect(mesh.items(1)).toEqual(['real']);
+    expect(itemsAt(cluster, 1)).toEqual(['real']);
   });
 
   test('BOARD-12 edits that a crash left unsigned are signed by the next incarnation', () => {
-    const mesh = new BoardClass(2, () => [CRDT], 0);
-    for (const item of ['a', 'b']) mesh.board(0).edit(add(item));
-    mesh.runFor(1);
-    mesh.crash(0);
-    mesh.restart(0);
-    mesh.link(0, 1);
-    mesh.runFor(2_000);
-    expect(mesh.items(1)).toEqual(['a', 'b']);
+    const cluster = unlinked(2, [CRDT], { maxWriteMs: 0 });
+    for (const item of ['a', 'b']) at(cluster, 0).edit(add(item));
+    cluster.time.runFor(1);
+    reload(cluster, 0);
+    link(cluster, [0, 1]);
+    cluster.time.runFor(2_000);
+    expect(itemsAt(cluster, 1)).toEqual(['a', 'b']);
   });
 
   test.each([
@@ -356,35 +350,35 @@ describe('authors', () => {
     ['one branch is longer', [['left']], [['right'], ['more']]],
     ['the same edits, cut into other runs', [['one', 'two']], [['one'], ['two']]],
   ])('BOARD-13 an author that tells two boards different edits loses all of them: %s', (_how, ...branches) => {
-    const { mesh, liar, tell, everybodysItems } = withLiar([LWW, CRDT, (world) => new YjsEngine(world)]);
-    mesh.board(0).edit(add('before'));
+    const { cluster, liar, tell, everybodysItems } = withLiar([LWW, CRDT, (world) => new YjsEngine(world)]);
+    at(cluster, 0).edit(add('before'));
     for (const [i, branch] of branches.entries()) {
       let number = 0;
       tell(2 * i, ...branch.map((items) => items.map((item) => editOf(liar, ++number, item))));
-      mesh.board(2 * i).edit(add(`on top ${i}`));
+      at(cluster, 2 * i).edit(add(`on top ${i}`));
     }
-    mesh.runFor(5_000);
-    mesh.board(0).edit(add('after'));
-    mesh.crash(1);
-    mesh.restart(1);
-    mesh.runFor(5_000);
+    cluster.time.runFor(5_000);
+    at(cluster, 0).edit(add('after'));
+    reload(cluster, 1);
+    cluster.time.runFor(5_000);
     const all = 'after,before,on top 0,on top 1';
     expect(everybodysItems()).toEqual([all, all, all]);
-    for (const rank of [0, 1, 2]) expect(mesh.board(rank).engine('yjs')!.engine.value().set.get('k')!.join()).toBe(all);
+    for (const index of [0, 1, 2])
+      expect(at(cluster, index).engine('yjs')!.engine.value().set.get('k')!.join()).toBe(all);
   });
 
   test('BOARD-13 nobody can make an honest author look as if it had forked', () => {
-    const { mesh, liar, say, everybodysItems } = withLiar();
-    mesh.board(0).edit(add('real'));
-    mesh.runFor(1_000);
-    const [forged] = signedBatches([[editOf({ node: mesh.id(0), incarnation: 1 }, 1, 'forged')]], liar.node);
+    const { cluster, liar, say, everybodysItems } = withLiar();
+    at(cluster, 0).edit(add('real'));
+    cluster.time.runFor(1_000);
+    const [forged] = signedBatches([[editOf({ node: idOf(cluster, 0), incarnation: 1 }, 1, 'forged')]], liar.node);
     say(1, { type: 'evidence', heads: [forged!, { ...forged!, last: 2 }] });
-    mesh.runFor(3_000);
+    cluster.time.runFor(3_000);
     expect(everybodysItems()).toEqual(['real', 'real', 'real']);
   });
 
   test('BOARD-14 one node can’t fill the board with incarnations, and its last one is told why it can’t write', () => {
-    const { mesh, liar, say, everybodysItems } = withLiar();
+    const { cluster, liar, say, everybodysItems } = withLiar();
     for (let incarnation = 1; incarnation <= MAX_REPLICAS; incarnation++) {
       const message: BoardMessage = {
         type: 'tell',
@@ -392,42 +386,42 @@ describe('authors', () => {
       };
       if (v.is(boardSchema, message)) say(0, message);
     }
-    mesh.runFor(3_000);
-    mesh.board(2).edit(add('real'));
-    mesh.runFor(1_000);
+    cluster.time.runFor(3_000);
+    at(cluster, 2).edit(add('real'));
+    cluster.time.runFor(1_000);
     expect(everybodysItems()).toEqual(['real', 'real', 'real']);
-    mesh.machine(3).incarnation = MAX_WRITING_INCARNATION;
-    mesh.restart(3);
-    expect(() => mesh.board(3).edit(add('late'))).toThrowErrorMatchingInlineSnapshot(
+    cluster.members[3]!.incarnation = MAX_WRITING_INCARNATION;
+    reload(cluster, 3);
+    expect(() => at(cluster, 3).edit(add('late'))).toThrowErrorMatchingInlineSnapshot(
       `[EditRefused: This node has started more than 100 times, so it can only read. Join in a new tab to write.]`,
     );
   });
 
   test('a node that only watches a team catches up with what it has missed', () => {
-    const mesh = new BoardClass(3);
-    for (const rank of [0, 1]) mesh.board(rank).team = [mesh.id(0), mesh.id(1)];
-    mesh.link(0, 1);
-    mesh.board(0).edit(add('missed'));
-    mesh.board(2).edit(add('of the watcher'));
-    mesh.runFor(1_000);
-    mesh.link(1, 2);
-    mesh.runFor(3_000);
-    expect([mesh.items(1), mesh.items(2)]).toEqual([['missed'], ['missed', 'of the watcher']]);
+    const cluster = unlinked(3);
+    for (const index of [0, 1]) at(cluster, index).team = [idOf(cluster, 0), idOf(cluster, 1)];
+    link(cluster, [0, 1]);
+    at(cluster, 0).edit(add('missed'));
+    at(cluster, 2).edit(add('of the watcher'));
+    cluster.time.runFor(1_000);
+    link(cluster, [1, 2]);
+    cluster.time.runFor(3_000);
+    expect([itemsAt(cluster, 1), itemsAt(cluster, 2)]).toEqual([['missed'], ['missed', 'of the watcher']]);
   });
 });
 
 describe('engines', () => {
   test('one that a node lacks it keeps and passes on unread, also to one that comes later', () => {
-    const mesh = new BoardClass(3, (rank) => (rank === 1 ? [LWW] : [LWW, CRDT]));
-    mesh.link(0, 1);
-    for (const rank of [0, 1]) mesh.board(rank).edit(add(`${rank}`));
-    mesh.runFor(1_000);
-    mesh.crash(0);
-    mesh.link(1, 2);
-    mesh.runFor(1_000);
-    expect([mesh.items(2, 'lww'), mesh.items(2, 'crdt')]).toEqual([['0', '1'], ['0']]);
-    const visible = (rank: number) =>
-      Array.from(mesh.board(rank).ledger(), ([name, { counts }]) => [name, counts.visible]);
+    const cluster = mixed((index) => (index === 1 ? [LWW] : [LWW, CRDT]));
+    link(cluster, [0, 1]);
+    for (const index of [0, 1]) at(cluster, index).edit(add(`${index}`));
+    cluster.time.runFor(1_000);
+    cluster.members[0]!.crash();
+    link(cluster, [1, 2]);
+    cluster.time.runFor(1_000);
+    expect([itemsAt(cluster, 2, 'lww'), itemsAt(cluster, 2, 'crdt')]).toEqual([['0', '1'], ['0']]);
+    const visible = (index: number) =>
+      Array.from(at(cluster, index).ledger(), ([name, { counts }]) => [name, counts.visible]);
     expect([visible(1), visible(2)]).toEqual([
       [['lww', 2]],
       [
@@ -439,23 +433,23 @@ describe('engines', () => {
 
   test('BOARD-8 bytes that are none of an engine are recorded, and change nothing in it', () => {
     const strange: EngineFactory = () => Object.assign(new CrdtEngine(), { apply: () => Uint8Array.of(1, 2, 3) });
-    const mesh = new BoardClass(3, (rank) => [LWW, rank === 0 ? strange : CRDT]);
-    mesh.chain();
-    mesh.board(0).edit(add('a'));
-    mesh.runFor(150);
-    expect(mesh.annotations('refused').map(({ detail }) => detail)).toMatchObject([
-      { peer: mesh.id(0), engine: 'crdt', what: 'operation' },
-      { peer: mesh.id(1), engine: 'crdt', what: 'operation' },
+    const cluster = mixed((index) => [LWW, index === 0 ? strange : CRDT]);
+    link(cluster, ...line(3));
+    at(cluster, 0).edit(add('a'));
+    cluster.time.runFor(150);
+    expect(annotationsOf(cluster, 'refused').map(({ detail }) => detail)).toMatchObject([
+      { peer: idOf(cluster, 0), engine: 'crdt', what: 'operation' },
+      { peer: idOf(cluster, 1), engine: 'crdt', what: 'operation' },
     ]);
-    expect([mesh.items(2, 'lww'), mesh.items(2, 'crdt')]).toEqual([['a'], []]);
+    expect([itemsAt(cluster, 2, 'lww'), itemsAt(cluster, 2, 'crdt')]).toEqual([['a'], []]);
   });
 
   test('what they cost is counted, engine by engine', () => {
-    const mesh = new BoardClass();
-    mesh.link(0, 1);
-    mesh.board(0).edit(add('a'));
-    mesh.runFor(3_000);
-    const [author, other] = [0, 1].map((rank) => mesh.board(rank).engine('lww')!.costs);
+    const cluster = unlinked();
+    link(cluster, [0, 1]);
+    at(cluster, 0).edit(add('a'));
+    cluster.time.runFor(3_000);
+    const [author, other] = [0, 1].map((index) => at(cluster, index).engine('lww')!.costs);
     expect(author).toMatchObject({ edits: 1, receivedBytes: 0 });
     expect(author!.editBytes).toBeGreaterThan(20);
     expect(other).toMatchObject({ edits: 0, receivedBytes: author!.editBytes });
@@ -463,44 +457,43 @@ describe('engines', () => {
 });
 
 describe('a new board', () => {
-  function written(nodes: number): BoardClass {
-    const mesh = new BoardClass(nodes);
-    mesh.chain();
-    mesh.step(0, (board) => board.edit(add('old')));
-    mesh.runFor(500);
-    return mesh;
+  function written(nodes: number): BoardCluster {
+    const cluster = unlinked(nodes);
+    link(cluster, ...line(nodes));
+    write(cluster, 0, add('old'));
+    cluster.time.runFor(500);
+    return cluster;
   }
 
   test('BOARD-16 is empty, stays so over a restart, and takes nothing from a node that still has the old one', () => {
-    const mesh = written(3);
-    for (const rank of [0, 1]) mesh.step(rank, (board) => board.advanceToEdition(1));
-    mesh.step(0, (board) => board.edit(add('new')));
-    mesh.runFor(3_000);
-    expect(mesh.ranks.map((rank) => mesh.items(rank))).toEqual([['new'], ['new'], ['old']]);
-    mesh.crash(1);
-    mesh.restart(1);
-    mesh.step(1, (board) => board.advanceToEdition(0));
-    expect([mesh.board(1).edition, mesh.items(1)]).toEqual([1, ['new']]);
-    mesh.step(2, (board) => board.advanceToEdition(1));
-    mesh.chain();
-    mesh.runFor(3_000);
-    expect(mesh.items(2)).toEqual(['new']);
+    const cluster = written(3);
+    for (const index of [0, 1]) step(cluster, index, (board) => board.advanceToEdition(1));
+    write(cluster, 0, add('new'));
+    cluster.time.runFor(3_000);
+    expect(indexesOf(cluster).map((index) => itemsAt(cluster, index))).toEqual([['new'], ['new'], ['old']]);
+    reload(cluster, 1);
+    step(cluster, 1, (board) => board.advanceToEdition(0));
+    expect([at(cluster, 1).edition, itemsAt(cluster, 1)]).toEqual([1, ['new']]);
+    step(cluster, 2, (board) => board.advanceToEdition(1));
+    link(cluster, ...line(3));
+    cluster.time.runFor(3_000);
+    expect(itemsAt(cluster, 2)).toEqual(['new']);
   });
 
   test('BOARD-17 a batch of the old board neither gets onto the new one, nor proves that its author has forked', () => {
-    const mesh = written(3);
-    const { edit, effects } = mesh.board(0).records[0]!;
+    const cluster = written(3);
+    const { edit, effects } = at(cluster, 0).records[0]!;
     const { author, number, wallClockMs, action } = edit;
     const [old] = signedBatches([[{ ...author, number, causes: [], wallClockMs, action, effects: [...effects] }]]);
-    for (const rank of mesh.ranks) mesh.step(rank, (board) => board.advanceToEdition(1));
+    stepAll(cluster, (board) => board.advanceToEdition(1));
     const say = (message: BoardMessage) =>
-      mesh.step(1, (board) => board.receive(mesh.id(2), { ...message, edition: 1 }));
+      step(cluster, 1, (board) => board.receive(idOf(cluster, 2), { ...message, edition: 1 }));
     say({ type: 'tell', batches: [old!] });
-    expect(mesh.items(1)).toEqual([]);
-    mesh.step(0, (board) => board.edit(add('new')));
-    mesh.runFor(500);
+    expect(itemsAt(cluster, 1)).toEqual([]);
+    write(cluster, 0, add('new'));
+    cluster.time.runFor(500);
     say({ type: 'evidence', heads: [old!] });
-    expect([mesh.items(1), mesh.annotations('forked')]).toEqual([['new'], []]);
+    expect([itemsAt(cluster, 1), annotationsOf(cluster, 'forked')]).toEqual([['new'], []]);
   });
 });
 
@@ -544,20 +537,19 @@ const ENGINES: readonly EngineFactory[] = [...OUR_ENGINES, (world) => new YjsEng
  * Three boards. The first is cut off for a while, and restarts. Also returns what it showed after each edit.
  */
 async function lesson(seed: number) {
-  const mesh = new RankedClass<Board>({ nodes: 3, seed, protocols: (node) => node.add(boardProtocolOf(ENGINES)) });
+  const cluster = boardCluster(3, ENGINES, { seed });
   const random = new Random(seed);
-  const boardNow = () => mesh.machine(0).protocols;
+  const boardNow = () => at(cluster, 0);
   const picture = () => pictureOf(boardNow().engineNames.map((name) => boardNow().engine(name)!));
   const pictures = (await fc.sample(anyAction(), { numRuns: 40, seed })).map((action, n) => {
-    if (n === 15) mesh.split([0], { cut: true });
-    if (n === 20) mesh.crash(0);
-    if (n === 20) mesh.restart(0);
-    if (n === 30) mesh.heal();
-    mesh.step(random.below(3), (board) => board.edit(action));
-    mesh.runFor(20);
+    if (n === 15) split(cluster, [0], 'cut');
+    if (n === 20) reload(cluster, 0);
+    if (n === 30) cluster.setRules([]);
+    write(cluster, random.below(3), action);
+    cluster.time.runFor(20);
     return picture();
   });
-  mesh.runFor(5_000);
+  cluster.time.runFor(5_000);
   return { board: boardNow(), pictures, picture: picture() };
 }
 

@@ -4,38 +4,34 @@ import { type MergeResult, mergeResultOf, Replay } from '#src/protocols/merge/co
 import { type BoardAction, editIdOf, isRemoval } from '#src/protocols/merge/edit.ts';
 import { type BoardEngineName, BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
 import { Random } from '#src/node/runtime/random.ts';
-import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
+import type { Board } from '#src/protocols/board/board.ts';
 import { add } from '../../../../support/merge/actions.ts';
 import { EVERY_ENGINE } from '../../../../support/merge/every-engine.ts';
 import { anyAction } from '../../../../support/merge/merge-session.ts';
-import { RankedClass } from '../../../../support/simulated/ranked-class.ts';
 import { tries } from '../../../../support/tries.ts';
+import { at, indexesOf, reload, split } from '../../../../support/simulated/clusters.ts';
+import { boardCluster, write } from '../../../../support/simulated/board-cluster.ts';
 
 const NODES = 4;
 const factoriesOf = (names: readonly BoardEngineName[]) => names.map((name) => EVERY_ENGINE[name]);
 
 /** Four boards that run these engines, through a split and a restart, with clocks that are seconds and minutes apart. */
 function lesson(seed: number, names: readonly BoardEngineName[], actions: readonly BoardAction[]): Board[] {
-  const mesh = new RankedClass<Board>({
-    nodes: NODES,
-    seed,
-    protocols: (node) => node.add(boardProtocolOf(factoriesOf(names))),
-  });
+  const cluster = boardCluster(NODES, factoriesOf(names), { seed });
   const random = new Random(seed);
-  const setClock = (rank: number) =>
-    mesh.machine(rank).wallClock.setOffset(1e9 + [0, 5e3, 59e3, 61e3, -7e3][random.below(5)]!);
-  for (const rank of mesh.ranks) setClock(rank);
+  const setClock = (index: number) =>
+    cluster.members[index]!.wallClock.setOffset(1e9 + [0, 5e3, 59e3, 61e3, -7e3][random.below(5)]!);
+  for (const index of indexesOf(cluster)) setClock(index);
   for (const [nth, action] of actions.entries()) {
-    if (nth === 10) mesh.split([0, 1], { cut: true });
+    if (nth === 10) split(cluster, [0, 1], 'cut');
     if (nth === 15) setClock(random.below(NODES));
-    if (nth === 20) mesh.crash(0);
-    if (nth === 20) mesh.restart(0);
-    if (nth === 30) mesh.heal();
-    mesh.step(random.below(NODES), (board) => board.edit(action));
-    mesh.runFor(random.below(3) * 8);
+    if (nth === 20) reload(cluster, 0);
+    if (nth === 30) cluster.setRules([]);
+    write(cluster, random.below(NODES), action);
+    cluster.time.runFor(random.below(3) * 8);
   }
-  mesh.runFor(5_000);
-  return mesh.ranks.map((rank) => mesh.machine(rank).protocols);
+  cluster.time.runFor(5_000);
+  return indexesOf(cluster).map((index) => at(cluster, index));
 }
 
 function rowOf({ engine, ledgerKeeper }: MergeResult) {
@@ -79,20 +75,20 @@ test.each(seeds)(
 
 test('an engine that a board takes up later has what the others have written in it, and can write', () => {
   const [few, more] = [factoriesOf(['lww']), factoriesOf(['lww', 'yjs'])];
-  const mesh = new RankedClass<Board>({ nodes: 2, protocols: (node) => node.add(boardProtocolOf(more)) });
-  const write = (rank: number, item: string) => {
-    mesh.step(rank, (board) => board.edit(add(item)));
-    mesh.runFor(200);
+  const cluster = boardCluster(2, more);
+  const addItem = (index: number, item: string) => {
+    write(cluster, index, add(item));
+    cluster.time.runFor(200);
   };
-  const late = mesh.machine(1).protocols;
-  write(1, 'a');
+  const late = at(cluster, 1);
+  addItem(1, 'a');
   late.useEngines(few);
-  write(0, 'b');
+  addItem(0, 'b');
   expect(late.engineNames).toEqual(['lww']);
   late.useEngines(more);
-  write(1, 'c');
-  for (const rank of mesh.ranks) {
-    const board = mesh.machine(rank).protocols;
+  addItem(1, 'c');
+  for (const index of indexesOf(cluster)) {
+    const board = at(cluster, index);
     expect(board.engine('yjs')!.engine.value().set.get('k')).toEqual(['a', 'b', 'c']);
     expect(board.ledger().get('yjs')!.counts.visible).toBe(3);
   }

@@ -19,9 +19,8 @@ import { encodeBody } from '#src/node/wire/frame.ts';
 import { erase, plus, type } from '../../../../support/merge/actions.ts';
 import { signedBatch } from '../../../../support/merge/signed-batch.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
-import { AnnotatingClass, WatchingPage } from '../../../../support/simulated/annotating-class.ts';
-
-const idsOf = (mesh: AnnotatingClass, ranks: readonly number[] = mesh.ranks) => ranks.map((rank) => mesh.id(rank));
+import { annotationsOf, at, idOf, idsOf, split, step, stepAll } from '../../../../support/simulated/clusters.ts';
+import { watchedCluster, WatchingPage, write } from '../../../../support/simulated/board-cluster.ts';
 
 function fromRecording({ recordedTexts }: WatchingPage) {
   const boards = new WatchedBoards();
@@ -32,42 +31,42 @@ function fromRecording({ recordedTexts }: WatchingPage) {
 
 /** 0 and 1 on one side, 2 and 3 on the other. */
 function healed() {
-  const mesh = new AnnotatingClass(4);
-  mesh.write(0, type(0, 'Exam: '));
-  mesh.split([0, 1]);
-  mesh.write(1, type(6, 'Monday'));
-  mesh.write(2, type(6, 'Friday'));
-  mesh.write(3, erase(0, 1));
-  mesh.pass(3_000);
-  const whileApart = mesh.time.now();
-  mesh.heal();
-  mesh.pass(6_000);
-  return { mesh, whileApart, now: mesh.time.now() };
+  const { cluster, page } = watchedCluster(4);
+  page.watchEdit(0, type(0, 'Exam: '));
+  split(cluster, [0, 1]);
+  page.watchEdit(1, type(6, 'Monday'));
+  page.watchEdit(2, type(6, 'Friday'));
+  page.watchEdit(3, erase(0, 1));
+  page.watch(3_000);
+  const whileApart = cluster.time.now();
+  cluster.setRules([]);
+  page.watch(6_000);
+  return { cluster, page, whileApart, now: cluster.time.now() };
 }
 
 test('WATCHED-1 an observer and its recording have the boards that the nodes have', () => {
-  const { mesh } = healed();
-  mesh.write(0, type(0, '\ud83d'.repeat(MAX_TYPED_LENGTH)));
-  for (const { edits } of [mesh.page.board, fromRecording(mesh.page)])
+  const { cluster, page } = healed();
+  page.watchEdit(0, type(0, '\ud83d'.repeat(MAX_TYPED_LENGTH)));
+  for (const { edits } of [page.board, fromRecording(page)])
     for (const make of OUR_ENGINES) {
       const { engine } = replay(make, edits).read();
-      expect(engine.value()).toEqual(mesh.machine(0).protocols.engine(engine.name)!.engine.value());
+      expect(engine.value()).toEqual(at(cluster, 0).engine(engine.name)!.engine.value());
     }
 });
 
 test('it asks nobody while nothing changes', () => {
-  const { mesh } = healed();
-  mesh.page.asked.length = 0;
-  mesh.pass(4_000);
-  expect(mesh.page.asked).toEqual([]);
+  const { page } = healed();
+  page.asked.length = 0;
+  page.watch(4_000);
+  expect(page.asked).toEqual([]);
 });
 
 test('it knows what any nodes had at any time', () => {
-  const { mesh, whileApart, now } = healed();
-  const { board } = mesh.page;
+  const { cluster, page, whileApart, now } = healed();
+  const { board } = page;
   const played = replay(() => new CrdtEngine(), board.edits);
-  const textOf = (ranks: number[], time: number) => {
-    const nodes = ranks.map((rank) => mesh.id(rank));
+  const textOf = (indexes: number[], time: number) => {
+    const nodes = indexes.map((index) => idOf(cluster, index));
     return played.read(board.seenBy(nodes, time)).engine.value().text.get('k');
   };
   expect([textOf([0, 1], whileApart), textOf([2], whileApart)]).toEqual(['Exam: Monday', 'xam: Friday']);
@@ -75,97 +74,103 @@ test('it knows what any nodes had at any time', () => {
 });
 
 test('WATCHED-3 an observer that comes late gets all edits within a second, also those of an author who has left', () => {
-  const { mesh } = healed();
+  const { cluster, page } = healed();
   for (let nth = 0; nth < 100; nth++) {
-    mesh.step(1, (board) => board.edit(plus(1)));
-    mesh.runFor(50);
+    write(cluster, 1, plus(1));
+    cluster.time.runFor(50);
   }
-  mesh.pass(2_000);
-  mesh.crash(1);
-  mesh.page = new WatchingPage(mesh);
-  mesh.pass(800);
-  expect(mesh.page.board.edits).toHaveLength(104);
+  page.watch(2_000);
+  cluster.members[1]!.crash();
+  const latePage = new WatchingPage(cluster);
+  latePage.watch(800);
+  expect(latePage.board.edits).toHaveLength(104);
 });
 
 describe('WATCHED-4 a node that lies', () => {
   /** From now on, node 3 claims 99,999 edits of everybody. */
   function lying() {
-    const { mesh } = healed();
-    const liar = mesh.machine(3).protocols;
-    const seen = new Map(idsOf(mesh).map((node) => [replicaKeyOf({ node, incarnation: 1 }), 99_999]));
+    const { cluster, page } = healed();
+    const liar = at(cluster, 3);
+    const seen = new Map(idsOf(cluster).map((node) => [replicaKeyOf({ node, incarnation: 1 }), 99_999]));
     liar.recordSeenEdits = () => liar['host'].record('has', seenAnnotationDetail(0, seen, 0));
     function showPage(...batches: EditBatch[]): void {
       liar.answerObserver = (_page, _frame, reply) =>
         reply(encodeBody({ edition: 0, chains: [], forked: [], heads: [], batches }));
-      mesh.pass(800);
+      page.watch(800);
     }
     function showPeers(...batches: EditBatch[]): void {
-      for (const id of idsOf(mesh, [0, 1, 2])) mesh.step(3, () => liar['send'](id, { type: 'tell', batches }));
-      mesh.pass(3 * FETCHED_WITHIN_MS);
+      for (const id of [0, 1, 2].map((index) => idOf(cluster, index)))
+        step(cluster, 3, () => liar['send'](id, { type: 'tell', batches }));
+      page.watch(3 * FETCHED_WITHIN_MS);
     }
-    return { mesh, liar, board: mesh.page.board, showPage, showPeers };
+    return { cluster, page, liar, board: page.board, showPage, showPeers };
   }
 
   test('can’t hold up the edits of others by never answering, and raises no alarm', () => {
-    const { mesh, liar, board } = lying();
+    const { cluster, page, liar, board } = lying();
     liar.answerObserver = () => {};
     for (let count = 5; count < 12; count++) {
-      mesh.write(0, plus(1));
+      page.watchEdit(0, plus(1));
       // The liar gets its turn, too.
-      mesh.runFor(ASK_EVERY_MS);
+      cluster.time.runFor(ASK_EVERY_MS);
       expect(board.edits).toHaveLength(count);
     }
-    expect(board.missingEditCount(idsOf(mesh), mesh.time.now())).toBe(0);
+    expect(board.missingEditCount(idsOf(cluster), cluster.time.now())).toBe(0);
   });
 
   test('can’t put an edit from behind the wall, or one that only the page has, on its side’s board', () => {
-    const { mesh, liar, board, showPage } = lying();
-    mesh.split([0]);
-    mesh.write(0, plus(1));
+    const { cluster, page, liar, board, showPage } = lying();
+    split(cluster, [0]);
+    page.watchEdit(0, plus(1));
     showPage(signedBatch(liar, [{ action: erase(0, 9) }]));
     expect(board.edits).toHaveLength(6);
-    expect(board.seenBy(idsOf(mesh, [1, 2, 3]), mesh.time.now())).toEqual(mesh.machine(1).protocols.seen);
+    expect(
+      board.seenBy(
+        [1, 2, 3].map((index) => idOf(cluster, index)),
+        cluster.time.now(),
+      ),
+    ).toEqual(at(cluster, 1).seen);
   });
 
   test('isn’t asked for half a minute after a false signature, and nothing after that is read', () => {
-    const { mesh, liar, board, showPage } = lying();
-    const inOthersName = signedBatch(mesh.machine(0).protocols, [{ action: plus(1) }]);
+    const { cluster, page, liar, board, showPage } = lying();
+    const inOthersName = signedBatch(at(cluster, 0), [{ action: plus(1) }]);
     const own = signedBatch(liar, [{ action: plus(1) }]);
     showPage({ ...inOthersName, proof: own.proof }, own);
-    mesh.page.asked.length = 0;
-    mesh.page.reader.receive(mesh.id(3), encodeBody({ edition: 0, chains: [], forked: [], heads: [], batches: [own] }));
-    mesh.pass(REST_MS.invalid - 2_000);
-    expect([board.edits.length, mesh.page.asked]).toEqual([4, []]);
+    page.asked.length = 0;
+    page.reader.receive(
+      idOf(cluster, 3),
+      encodeBody({ edition: 0, chains: [], forked: [], heads: [], batches: [own] }),
+    );
+    page.watch(REST_MS.invalid - 2_000);
+    expect([board.edits.length, page.asked]).toEqual([4, []]);
   });
 
   test('has only seen edits that exist, and all that those had seen', () => {
-    const { mesh, liar, board, showPage } = lying();
-    const having = (count: number) => [{ action: plus(1), causes: [{ node: mesh.id(2), incarnation: 1, count }] }];
+    const { cluster, liar, board, showPage } = lying();
+    const having = (count: number) => [
+      { action: plus(1), causes: [{ node: idOf(cluster, 2), incarnation: 1, count }] },
+    ];
     showPage(signedBatch(liar, having(99)));
     expect(board.edits).toHaveLength(4);
     showPage(signedBatch(liar, having(1)));
     // Node 2 had seen node 0's edit.
-    const seenKeys = [`${mesh.id(0)}/1`, `${mesh.id(2)}/1`, `${mesh.id(3)}/2`];
+    const seenKeys = [`${idOf(cluster, 0)}/1`, `${idOf(cluster, 2)}/1`, `${idOf(cluster, 3)}/2`];
     expect([...board.edits[4]!.seen]).toEqual(seenKeys.map((key) => [key, 1]));
-    expect(board.edits[4]!.author.node).toBe(mesh.id(3));
+    expect(board.edits[4]!.author.node).toBe(idOf(cluster, 3));
   });
 
   test.each([1, 2])(
     'BOARD-13 loses its edits everywhere if it shows the class one, and the page %i others',
     (length) => {
-      const { mesh, liar, board, showPage, showPeers } = lying();
+      const { cluster, page, liar, board, showPage, showPeers } = lying();
       showPage(signedBatch(liar, Array(length).fill({ action: plus(1) })));
       expect(board.edits).toHaveLength(4 + length);
       showPeers(signedBatch(liar, [{ action: plus(2) }]));
       expect(board.log.witnessed.has(replicaKeyOf({ ...liar.self, incarnation: 2 }))).toBe(false);
       const { edits: shown } = board;
       board.log.dropForked();
-      for (const edits of [
-        shown,
-        board.log.signed.edits.records,
-        fromRecording(mesh.page).edits,
-        mesh.machine(0).protocols.records,
-      ])
+      for (const edits of [shown, board.log.signed.edits.records, fromRecording(page).edits, at(cluster, 0).records])
         expect(edits).toHaveLength(4);
     },
   );
@@ -183,22 +188,22 @@ describe('WATCHED-4 a node that lies', () => {
   });
 
   test('beyond its share, only gets edits into the log that the class has, and those are counted as missing', () => {
-    const { mesh, liar, board, showPage, showPeers } = lying();
+    const { cluster, page, liar, board, showPage, showPeers } = lying();
     const further = signedBatch(liar, [{ action: plus(1) }], 3);
     showPage(signedBatch(liar, Array(31).fill({ action: type(0, 'x'.repeat(1_000)) })), further);
     expect(board.log.signed.isNew(further)).toBe(true);
     showPeers(further);
-    mesh.write(0, plus(1));
-    expect(board.edits.at(-1)!.author.node).toBe(mesh.id(0));
-    expect(board.missingEditCount(idsOf(mesh), mesh.time.now())).toBe(1);
+    page.watchEdit(0, plus(1));
+    expect(board.edits.at(-1)!.author.node).toBe(idOf(cluster, 0));
+    expect(board.missingEditCount(idsOf(cluster), cluster.time.now())).toBe(1);
   });
 
   test('WATCHED-8 once it’s removed, leaves only the edits that the class has', () => {
-    const { mesh, liar, board, showPage } = lying();
+    const { cluster, page, liar, board, showPage } = lying();
     showPage(signedBatch(liar, [{ action: plus(1) }]));
     expect(board.edits).toHaveLength(5);
-    mesh.page.boards.forget(mesh.id(3));
-    expect(board.log.signed.edits.seen).toEqual(mesh.machine(0).protocols.seen);
+    page.boards.forget(idOf(cluster, 3));
+    expect(board.log.signed.edits.seen).toEqual(at(cluster, 0).seen);
   });
 
   test('WATCHED-8 can only make the observer keep a few large reports, over all editions, and one after its removal', () => {
@@ -218,7 +223,7 @@ describe('WATCHED-4 a node that lies', () => {
   test.each([{ seen: '{' }, { seen: '[["x",1,1]]' }, { edition: -1 }, { forkCount: 'none' }])(
     'is ignored if it records %j',
     (lie) => {
-      const [annotation] = new AnnotatingClass(1).annotations('has', 0) as [Annotation];
+      const [annotation] = annotationsOf(watchedCluster(1).cluster, 'has', 0) as [Annotation];
       const boards = new WatchedBoards();
       boards.add({ ...annotation, detail: { ...annotation.detail, ...lie } });
       expect(boards.editionAt(Infinity)).toBeNull();
@@ -226,9 +231,9 @@ describe('WATCHED-4 a node that lies', () => {
   );
 
   test.each([{ number: 0 }, { number: 'one' }, { edition: -1 }])('is ignored if it reports an edit with %j', (lie) => {
-    const mesh = new AnnotatingClass(1);
-    mesh.write(0, plus(1));
-    const [annotation] = mesh.annotations('edit', 0) as [Annotation];
+    const { cluster, page } = watchedCluster(1);
+    page.watchEdit(0, plus(1));
+    const [annotation] = annotationsOf(cluster, 'edit', 0) as [Annotation];
     const boards = new WatchedBoards();
     boards.add({ ...annotation, detail: { ...annotation.detail, ...lie } });
     expect(boards.editionAt(Infinity)).toBeNull();
@@ -237,24 +242,23 @@ describe('WATCHED-4 a node that lies', () => {
   });
 
   test('can’t choose which board a recording shows', () => {
-    const { mesh } = healed();
-    mesh.step(3, (board) => board.advanceToEdition(7));
-    mesh.pass(400);
-    const before = mesh.time.now();
-    for (const rank of mesh.ranks) mesh.step(rank, (board) => board.advanceToEdition(1));
-    mesh.pass(400);
-    expect([before, mesh.time.now()].map((time) => mesh.page.boards.editionAt(time))).toEqual([0, 1]);
+    const { cluster, page } = healed();
+    step(cluster, 3, (board) => board.advanceToEdition(7));
+    page.watch(400);
+    const before = cluster.time.now();
+    stepAll(cluster, (board) => board.advanceToEdition(1));
+    page.watch(400);
+    expect([before, cluster.time.now()].map((time) => page.boards.editionAt(time))).toEqual([0, 1]);
   });
 });
 
 test('WATCHED-6 a node’s latest offer counts in whatever order the annotations come, unless it’s too long', () => {
-  const mesh = new AnnotatingClass(3);
+  const { cluster, page } = watchedCluster(3);
   const offers = [['old', 'new'], ['taken back', null], ['x'.repeat(MAX_OFFER_BYTES + 1)]];
-  for (const [rank, codes] of offers.entries())
-    for (const code of codes) mesh.machine(rank).protocols.recordOffer(code);
-  const annotations = mesh.annotations(OFFER_KIND);
-  for (const annotation of annotations.toReversed()) mesh.page.boards.add(annotation);
+  for (const [index, codes] of offers.entries()) for (const code of codes) at(cluster, index).recordOffer(code);
+  const annotations = annotationsOf(cluster, OFFER_KIND);
+  for (const annotation of annotations.toReversed()) page.boards.add(annotation);
   const nodes = annotations.map(({ node }) => node);
   expect(nodes).toHaveLength(5);
-  expect([...mesh.page.boards.offers.codeByNode(nodes)]).toEqual([[nodes[0], 'new']]);
+  expect([...page.boards.offers.codeByNode(nodes)]).toEqual([[nodes[0], 'new']]);
 });

@@ -4,7 +4,20 @@ import { expect, test } from 'vitest';
 import { DEFAULT_OPTIONS, type ProtocolOptions } from '#src/room/protocol-options.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { StoreClass } from '../../../../support/simulated/store-class.ts';
+import {
+  at,
+  DELAY_MS,
+  eventsOf,
+  idOf,
+  idsOf,
+  indexOf,
+  reload,
+  sendsOf,
+  split,
+  step,
+  tracedCluster,
+} from '../../../../support/simulated/clusters.ts';
+import { addStore, type Store, type StoreCluster } from '../../../../support/simulated/store-cluster.ts';
 
 /**
  * Plays the scripts in `testdata/`, in the manner of etcd's. A script has commands, and the indented lines below each are
@@ -14,8 +27,10 @@ import { StoreClass } from '../../../../support/simulated/store-class.ts';
 const FOLDER = new URL('testdata/', import.meta.url);
 const NAMES = 'ABCDEFG';
 
-class ScriptedClass {
-  room!: StoreClass;
+class Script {
+  private cluster!: StoreCluster;
+  /** The nodes' indexes, in the order of their names. A has the lowest id. */
+  private indexes: readonly number[] = [];
   /** Results of calls that the script hasn't shown yet. */
   private results: string[] = [];
   private choices = DEFAULT_OPTIONS;
@@ -24,34 +39,41 @@ class ScriptedClass {
 
   /** @returns what has happened */
   run(command: string, [first = '', ...rest]: readonly string[]): string[] {
-    const { room } = this;
-    const rank = NAMES.indexOf(first);
-    const ranks = [first, ...rest].map((name) => NAMES.indexOf(name));
+    const { cluster } = this;
+
+    const indexes = [first, ...rest].map((name) => this.indexes[NAMES.indexOf(name)]!);
+    const index = indexes[0]!;
     const [key = '', value = ''] = rest;
     const show = (result: unknown) =>
       void this.results.push(`${first}: ${command} ${key} gives ${JSON.stringify(result)}`);
-    const call = (act: (store: ReturnType<StoreClass['of']>) => void) =>
-      room.step(rank, (store) => store.elections.whenConfigured(() => act(store)));
+    const whenConfigured = (act: (store: Store) => void) =>
+      step(cluster, index, (store) => store.elections.whenConfigured(() => act(store)));
     const commands: Record<string, () => unknown> = {
-      nodes: () => (this.room = new StoreClass({ nodes: Number(first), founded: false })),
-      wait: () => room.runFor(1_000 * Number(first)),
-      put: () => call(({ kv }) => kv.put(key, value, show)),
-      get: () => call(({ kv }) => kv.get(key, show)),
-      lock: () => call(({ lock }) => lock.acquire(key, { leaseMs: 2_000, waitMs: 20_000 }, show)),
-      crash: () => ranks.forEach((each) => room.crash(each)),
-      restart: () => room.restart(rank, key !== 'with-amnesia'),
-      split: () => room.split(ranks),
-      heal: () => room.heal(),
+      nodes: () => {
+        const nodes = Number(first);
+        this.cluster = tracedCluster({ nodes, seed: 1, maxWriteMs: 1, delay: () => DELAY_MS, protocols: addStore });
+        this.indexes = idsOf(this.cluster)
+          .sort()
+          .map((id) => indexOf(this.cluster, id));
+      },
+      wait: () => cluster.time.runFor(1_000 * Number(first)),
+      put: () => whenConfigured(({ kv }) => kv.put(key, value, show)),
+      get: () => whenConfigured(({ kv }) => kv.get(key, show)),
+      lock: () => whenConfigured(({ lock }) => lock.acquire(key, { leaseMs: 2_000, waitMs: 20_000 }, show)),
+      crash: () => indexes.forEach((each) => cluster.members[each]!.crash()),
+      restart: () => reload(cluster, index, key !== 'with-amnesia'),
+      split: () => split(cluster, indexes),
+      heal: () => cluster.setRules([]),
       're-elect': () => {
-        const by = { id: room.id(rank), incarnation: room.of(rank).kv.host.incarnation };
+        const by = { id: idOf(cluster, index), incarnation: at(cluster, index).kv.host.incarnation };
         this.choose({ election: { algorithm: 'raft', epoch: (this.choices.election?.epoch ?? 0) + 1, by } });
       },
       'slow-motion': () => this.choose({ electionSlowness: Number(first) }),
       remove: () => {
-        for (const each of ranks) room.crash(each);
-        for (const each of room.living) {
-          const others = room.living.filter((other) => other !== each).map((other) => room.id(other));
-          room.step(each, ({ elections }) => elections.afterRemoval(others));
+        for (const each of indexes) cluster.members[each]!.crash();
+        for (const each of this.running) {
+          const others = this.running.filter((other) => other !== each).map((other) => idOf(cluster, other));
+          step(cluster, each, ({ elections }) => elections.afterRemoval(others));
         }
       },
     };
@@ -60,24 +82,28 @@ class ScriptedClass {
     return command === 'wait' ? this.news() : [];
   }
 
+  private get running(): number[] {
+    return this.indexes.filter((index) => this.cluster.members[index]!.isRunning);
+  }
+
   /** As the teacher does. */
   private choose(some: Partial<ProtocolOptions>): void {
     this.choices = { ...this.choices, ...some };
-    for (const rank of this.room.living) this.room.step(rank, ({ elections }) => elections.setOptions(this.choices));
+    for (const index of this.running) step(this.cluster, index, ({ elections }) => elections.setOptions(this.choices));
   }
 
   private news(): string[] {
-    const { room } = this;
+    const { cluster } = this;
     const nodesBySentence = new Map<string, string>();
-    for (const event of room.events.slice(this.shownEvents)) {
+    for (const event of eventsOf(cluster).slice(this.shownEvents)) {
       const sentence = this.sentenceOf(event);
       if (sentence !== null)
         nodesBySentence.set(sentence, (nodesBySentence.get(sentence) ?? '') + this.nameOf(event.node));
     }
     const lines = [...nodesBySentence].map(([sentence, nodes]) => `${[...nodes].sort().join(' ')}: ${sentence}`);
-    lines.push(...this.results.splice(0), `${room.sent() - this.shownMessages} messages`);
-    this.shownEvents = room.events.length;
-    this.shownMessages = room.sent();
+    lines.push(...this.results.splice(0), `${sendsOf(cluster).length - this.shownMessages} messages`);
+    this.shownEvents = eventsOf(cluster).length;
+    this.shownMessages = sendsOf(cluster).length;
     return lines;
   }
 
@@ -95,19 +121,19 @@ class ScriptedClass {
   }
 
   private nameOf(id: NodeId): string {
-    return NAMES[this.room.rankOf(id)!]!;
+    return NAMES[this.indexes.indexOf(indexOf(this.cluster, id))]!;
   }
 }
 
 test.each(readdirSync(FOLDER))('%s', async (name) => {
   const path = fileURLToPath(new URL(name, FOLDER));
-  const scripted = new ScriptedClass();
+  const script = new Script();
   const lines = readFileSync(path, 'utf8').split('\n');
   const played = lines.flatMap((line) => {
     if (line.startsWith(' ')) return [];
     if (line === '' || line.startsWith('#')) return [line];
     const [command = '', ...words] = line.split(' ');
-    return [line, ...scripted.run(command, words).map((happened) => `    ${happened}`)];
+    return [line, ...script.run(command, words).map((happened) => `    ${happened}`)];
   });
   await expect(played.join('\n')).toMatchFileSnapshot(path);
 });

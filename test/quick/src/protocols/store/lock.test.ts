@@ -9,7 +9,17 @@ import {
   type FencedWriteOutcome,
 } from '#src/protocols/store/lock.ts';
 import type { Json } from '#src/node/vocabulary.ts';
-import { StoreClass } from '../../../../support/simulated/store-class.ts';
+import {
+  annotationsOf,
+  at,
+  idOf,
+  indexesOf,
+  reload,
+  sendsOf,
+  split,
+  step,
+} from '../../../../support/simulated/clusters.ts';
+import { type StoreCluster, storeCluster } from '../../../../support/simulated/store-cluster.ts';
 
 const LEASE_MS = 1_000;
 const lease = { leaseMs: LEASE_MS };
@@ -21,95 +31,81 @@ const CHANGE_MS = 400;
 const OVER_MS = 2 * LEASE_MS;
 
 /** Nodes with locks. Node 0 leads. */
-class LockClass extends StoreClass {
-  constructor() {
-    super();
-    this.step(0, ({ elections }) => elections.elect());
-    this.runFor(1_000);
-  }
-
-  lock(rank: number): Lock {
-    return this.of(rank).lock;
-  }
-
-  /** Each of these returns all outcomes that are ever reported. There must be exactly one. */
-  acquire(rank: number, options: AcquireOptions = {}, name = 'door'): AcquireOutcome[] {
-    return this.endsOf(rank, (lock, onEnd) => lock.acquire(name, options, onEnd));
-  }
-
-  write(rank: number, token: number, value: Json): FencedWriteOutcome[] {
-    return this.endsOf(rank, (lock, onEnd) => lock.write('door', token, value, onEnd));
-  }
-
-  release(rank: number, token: number): ReleaseOutcome[] {
-    return this.endsOf(rank, (lock, onEnd) => lock.release('door', token, onEnd));
-  }
-
-  /** Acquires a lock that is free, and returns the token. */
-  held(rank: number, options: AcquireOptions = {}): number {
-    const ends = this.acquire(rank, options);
-    this.runFor(CHANGE_MS);
-    return (ends[0] as { token: number }).token;
-  }
-
-  holders(): number[] {
-    return this.ranks.filter((rank) => this.lock(rank).state('door').held !== null);
-  }
-
-  /** The node keeps running, but nobody hears it. */
-  cutOff(rank: number): void {
-    this.split([rank]);
-  }
-
-  private endsOf<End>(rank: number, call: (lock: Lock, onEnd: (end: End) => void) => void): End[] {
-    const ends: End[] = [];
-    this.machine(rank).node.step(() => call(this.lock(rank), (end) => ends.push(end)));
-    return ends;
-  }
+function lockCluster(): StoreCluster {
+  const cluster = storeCluster();
+  step(cluster, 0, ({ elections }) => elections.elect());
+  cluster.time.runFor(1_000);
+  return cluster;
 }
+
+/** All outcomes that are ever reported for this call. There must be exactly one. */
+function endsOf<End>(cluster: StoreCluster, index: number, call: (lock: Lock, onEnd: (end: End) => void) => void) {
+  const ends: End[] = [];
+  step(cluster, index, ({ lock }) => call(lock, (end) => ends.push(end)));
+  return ends;
+}
+
+const acquire = (cluster: StoreCluster, index: number, options: AcquireOptions = {}, name = 'door') =>
+  endsOf<AcquireOutcome>(cluster, index, (lock, onEnd) => lock.acquire(name, options, onEnd));
+
+const write = (cluster: StoreCluster, index: number, token: number, value: Json) =>
+  endsOf<FencedWriteOutcome>(cluster, index, (lock, onEnd) => lock.write('door', token, value, onEnd));
+
+const release = (cluster: StoreCluster, index: number, token: number) =>
+  endsOf<ReleaseOutcome>(cluster, index, (lock, onEnd) => lock.release('door', token, onEnd));
+
+/** Acquires a lock that is free, and returns the token. */
+function hold(cluster: StoreCluster, index: number, options: AcquireOptions = {}): number {
+  const ends = acquire(cluster, index, options);
+  cluster.time.runFor(CHANGE_MS);
+  return (ends[0] as { token: number }).token;
+}
+
+const holdersOf = (cluster: StoreCluster) =>
+  indexesOf(cluster).filter((index) => at(cluster, index).lock.state('door').held !== null);
 
 describe('who holds the lock', () => {
   test('LOCK-1 each holder has a higher token, also after a release', () => {
-    const room = new LockClass();
-    expect(room.held(1, lease)).toBe(1);
-    room.release(1, 1);
-    room.runFor(CHANGE_MS);
-    expect(room.held(2, lease)).toBe(2);
-    room.crash(2);
-    const ends = room.acquire(3);
-    room.runFor(OVER_MS);
+    const cluster = lockCluster();
+    expect(hold(cluster, 1, lease)).toBe(1);
+    release(cluster, 1, 1);
+    cluster.time.runFor(CHANGE_MS);
+    expect(hold(cluster, 2, lease)).toBe(2);
+    cluster.members[2]!.crash();
+    const ends = acquire(cluster, 3);
+    cluster.time.runFor(OVER_MS);
     expect(ends).toEqual([{ ok: true, token: 3 }]);
   });
 
   test('LOCK-2 if several nodes ask at once, one gets the lock and the others hear who has it', () => {
-    const room = new LockClass();
-    const ends = room.ranks.map((rank) => room.acquire(rank, { ...lease, waitMs: 300 }));
-    room.runFor(LEASE_MS);
-    const [holder, ...others] = room.holders();
+    const cluster = lockCluster();
+    const ends = indexesOf(cluster).map((index) => acquire(cluster, index, { ...lease, waitMs: 300 }));
+    cluster.time.runFor(LEASE_MS);
+    const [holder, ...others] = holdersOf(cluster);
     expect([others, ends[holder!]]).toEqual([[], [{ ok: true, token: 1 }]]);
-    const why = `${room.id(holder!)} holds the lock with token 1.`;
+    const why = `${idOf(cluster, holder!)} holds the lock with token 1.`;
     const refused = ends.flat().filter((end) => 'reason' in end);
     expect(refused).toEqual(Array(4).fill({ ok: false, reason: 'held', why }));
   });
 
   test('LOCK-3 a lock that is renewed stays with its holder', () => {
-    const room = new LockClass();
-    room.held(1, lease);
-    const ends = room.acquire(2, { waitMs: 10 * LEASE_MS });
-    room.runFor(9 * LEASE_MS);
-    expect([ends, room.holders()]).toEqual([[], [1]]);
-    room.runFor(2 * LEASE_MS);
+    const cluster = lockCluster();
+    hold(cluster, 1, lease);
+    const ends = acquire(cluster, 2, { waitMs: 10 * LEASE_MS });
+    cluster.time.runFor(9 * LEASE_MS);
+    expect([ends, holdersOf(cluster)]).toEqual([[], [1]]);
+    cluster.time.runFor(2 * LEASE_MS);
     expect(ends).toMatchObject([{ reason: 'held' }]);
   });
 
   test('LOCK-3 one that nobody renews is taken over, but only when its lease is surely over', () => {
-    const room = new LockClass();
-    room.held(1, lease);
-    room.crash(1);
-    const ends = room.acquire(2, lease);
-    room.runFor(LEASE_MS);
+    const cluster = lockCluster();
+    hold(cluster, 1, lease);
+    cluster.members[1]!.crash();
+    const ends = acquire(cluster, 2, lease);
+    cluster.time.runFor(LEASE_MS);
     expect(ends).toEqual([]);
-    room.runFor(LEASE_MS / 2);
+    cluster.time.runFor(LEASE_MS / 2);
     expect(ends).toEqual([{ ok: true, token: 2 }]);
   });
 
@@ -117,166 +113,165 @@ describe('who holds the lock', () => {
     ['the holder’s is slow and the other’s fast', -50_000],
     ['the holder’s is fast and the other’s slow', 50_000],
   ])('LOCK-3 two clocks are wrong by 5%%, %s: never do two nodes hold the lock', (_, ppm) => {
-    const room = new LockClass();
+    const cluster = lockCluster();
     const long = { leaseMs: 4 * LEASE_MS, waitMs: 15_000 };
-    room.machine(1).drift(ppm);
-    room.machine(2).drift(-ppm);
-    room.acquire(1, long);
-    room.acquire(2, long);
-    while (room.holders().length === 0) room.runFor(1);
-    const [holder] = room.holders();
-    room.cutOff(holder!);
+    cluster.members[1]!.drift(ppm);
+    cluster.members[2]!.drift(-ppm);
+    acquire(cluster, 1, long);
+    acquire(cluster, 2, long);
+    while (holdersOf(cluster).length === 0) cluster.time.runFor(1);
+    const [holder] = holdersOf(cluster);
+    split(cluster, [holder!]);
     let most = 0;
     for (let ms = 0; ms < 10_000; ms += 10) {
-      room.runFor(10);
-      most = Math.max(most, room.holders().length);
+      cluster.time.runFor(10);
+      most = Math.max(most, holdersOf(cluster).length);
     }
-    expect([most, room.holders()]).toEqual([1, [holder === 1 ? 2 : 1]]);
+    expect([most, holdersOf(cluster)]).toEqual([1, [holder === 1 ? 2 : 1]]);
   });
 
   test('a lease counts from when it was asked for, by a clock that nobody sets', () => {
-    const room = new LockClass();
-    const begun = room.time.now();
-    room.held(1, lease);
-    const { leftMs } = room.lock(1).state('door');
-    const askedAt = room.time.now() + leftMs - LEASE_MS;
+    const cluster = lockCluster();
+    const begun = cluster.time.now();
+    hold(cluster, 1, lease);
+    const { leftMs } = at(cluster, 1).lock.state('door');
+    const askedAt = cluster.time.now() + leftMs - LEASE_MS;
     expect(askedAt).toBeGreaterThan(begun);
-    expect(askedAt).toBeLessThan(room.time.now());
-    for (const { wallClock } of room.cluster.members) wallClock.jump(-3_600_000);
-    room.cutOff(1);
-    room.runFor(leftMs - 1);
-    expect(room.holders()).toEqual([1]);
-    room.runFor(2);
-    expect(room.holders()).toEqual([]);
+    expect(askedAt).toBeLessThan(cluster.time.now());
+    for (const { wallClock } of cluster.members) wallClock.jump(-3_600_000);
+    split(cluster, [1]);
+    cluster.time.runFor(leftMs - 1);
+    expect(holdersOf(cluster)).toEqual([1]);
+    cluster.time.runFor(2);
+    expect(holdersOf(cluster)).toEqual([]);
   });
 
   test('a holder keeps its lock if one renewal fails, and loses it if all do', () => {
-    const room = new LockClass();
-    room.held(1, lease);
-    room.cutOff(1);
-    room.runFor(LEASE_MS / 2);
-    room.heal();
-    room.runFor(OVER_MS);
-    expect(room.holders()).toEqual([1]);
-    room.cutOff(1);
-    room.runFor(OVER_MS);
-    expect(room.annotations('lost')).toMatchObject([{ detail: { token: 1, why: 'expired' } }]);
+    const cluster = lockCluster();
+    hold(cluster, 1, lease);
+    split(cluster, [1]);
+    cluster.time.runFor(LEASE_MS / 2);
+    cluster.setRules([]);
+    cluster.time.runFor(OVER_MS);
+    expect(holdersOf(cluster)).toEqual([1]);
+    split(cluster, [1]);
+    cluster.time.runFor(OVER_MS);
+    expect(annotationsOf(cluster, 'lost')).toMatchObject([{ detail: { token: 1, why: 'expired' } }]);
   });
 
   test('a holder that slept looks at its clock before it does anything else', () => {
-    const room = new LockClass();
-    room.held(1, lease);
-    room.machine(1).pause();
-    room.runFor(OVER_MS);
-    expect(room.annotations('lost')).toEqual([]);
-    room.machine(1).resume();
-    expect(room.annotations('lost')).toMatchObject([{ detail: { token: 1, why: 'expired' } }]);
+    const cluster = lockCluster();
+    hold(cluster, 1, lease);
+    cluster.members[1]!.pause();
+    cluster.time.runFor(OVER_MS);
+    expect(annotationsOf(cluster, 'lost')).toEqual([]);
+    cluster.members[1]!.resume();
+    expect(annotationsOf(cluster, 'lost')).toMatchObject([{ detail: { token: 1, why: 'expired' } }]);
   });
 
   test('a lock is free as soon as it is released; only its holder can release it', () => {
-    const room = new LockClass();
-    room.held(1);
-    const ends = room.acquire(2);
-    const others = [room.release(2, 1), room.release(1, 2)];
-    room.runFor(LEASE_MS);
-    expect([others, room.holders()]).toMatchObject([[[{ reason: 'not-held' }], [{ reason: 'not-held' }]], [1]]);
-    const released = room.release(1, 1);
-    expect(room.holders()).toEqual([]);
-    room.runFor(2 * LEASE_MS);
+    const cluster = lockCluster();
+    hold(cluster, 1);
+    const ends = acquire(cluster, 2);
+    const others = [release(cluster, 2, 1), release(cluster, 1, 2)];
+    cluster.time.runFor(LEASE_MS);
+    expect([others, holdersOf(cluster)]).toMatchObject([[[{ reason: 'not-held' }], [{ reason: 'not-held' }]], [1]]);
+    const released = release(cluster, 1, 1);
+    expect(holdersOf(cluster)).toEqual([]);
+    cluster.time.runFor(2 * LEASE_MS);
     expect([released, ends]).toEqual([[{ ok: true }], [{ ok: true, token: 2 }]]);
   });
 
   test('LOCK-10 what a node held before it crashed it gets back at once, with a new token', () => {
-    const room = new LockClass();
-    room.held(1, { leaseMs: 60_000 });
-    room.crash(1);
-    room.restart(1);
-    expect(room.holders()).toEqual([]);
-    expect(room.held(1)).toBe(2);
+    const cluster = lockCluster();
+    hold(cluster, 1, { leaseMs: 60_000 });
+    reload(cluster, 1);
+    expect(holdersOf(cluster)).toEqual([]);
+    expect(hold(cluster, 1)).toBe(2);
   });
 
   test('LOCK-11 a node that was declared dead loses its locks, waits for none and writes nothing', () => {
-    const room = new LockClass();
-    room.held(1);
-    const waiting = room.acquire(1, {}, 'window');
-    room.of(1).kv.isDeclaredDead = () => true;
-    room.lock(1).dropAllLocks();
-    const refused = [waiting, room.write(1, 1, 'late'), room.acquire(1)];
-    room.runFor(LEASE_MS);
+    const cluster = lockCluster();
+    hold(cluster, 1);
+    const waiting = acquire(cluster, 1, {}, 'window');
+    at(cluster, 1).kv.isDeclaredDead = () => true;
+    at(cluster, 1).lock.dropAllLocks();
+    const refused = [waiting, write(cluster, 1, 1, 'late'), acquire(cluster, 1)];
+    cluster.time.runFor(LEASE_MS);
     expect(refused).toMatchObject(Array(3).fill([{ reason: 'declared-dead' }]));
-    expect(room.annotations('lost')).toMatchObject([{ detail: { token: 1, why: 'declared-dead' } }]);
+    expect(annotationsOf(cluster, 'lost')).toMatchObject([{ detail: { token: 1, why: 'declared-dead' } }]);
   });
 });
 
 describe('what the lock guards', () => {
   test('LOCK-9 a holder that slept writes late: its token is refused, and without a check its write would stay', () => {
-    const room = new LockClass();
-    room.held(1, lease);
-    room.machine(1).pause();
-    room.acquire(2, lease);
-    room.runFor(OVER_MS);
-    const inTime = room.write(2, 2, 'in time');
-    room.runFor(CHANGE_MS);
-    room.machine(1).resume();
-    const late = room.write(1, 1, 'late');
-    room.runFor(CHANGE_MS);
+    const cluster = lockCluster();
+    hold(cluster, 1, lease);
+    cluster.members[1]!.pause();
+    acquire(cluster, 2, lease);
+    cluster.time.runFor(OVER_MS);
+    const inTime = write(cluster, 2, 2, 'in time');
+    cluster.time.runFor(CHANGE_MS);
+    cluster.members[1]!.resume();
+    const late = write(cluster, 1, 1, 'late');
+    cluster.time.runFor(CHANGE_MS);
     const answer = { newest: 2, unchecked: { ok: true } };
     expect(inTime).toEqual([{ ok: true, token: 2, ...answer }]);
     const why = 'Token 1 is stale: the lock has been given away with token 2.';
     expect(late).toEqual([{ ok: false, reason: 'stale-token', why, token: 1, ...answer }]);
-    for (const rank of room.ranks)
-      expect(room.lock(rank).state('door')).toMatchObject({ value: 'in time', unchecked: 'late' });
+    for (const index of indexesOf(cluster))
+      expect(at(cluster, index).lock.state('door')).toMatchObject({ value: 'in time', unchecked: 'late' });
   });
 
   test('LOCK-9 a token that nobody has had is refused, too', () => {
-    const room = new LockClass();
-    const early = room.write(1, 1, 'early');
-    room.runFor(CHANGE_MS);
-    room.held(1);
-    const wrong = room.write(1, 2, 'wrong');
-    room.runFor(CHANGE_MS);
+    const cluster = lockCluster();
+    const early = write(cluster, 1, 1, 'early');
+    cluster.time.runFor(CHANGE_MS);
+    hold(cluster, 1);
+    const wrong = write(cluster, 1, 2, 'wrong');
+    cluster.time.runFor(CHANGE_MS);
     expect([early, wrong]).toMatchObject([[{ reason: 'bad-token' }], [{ reason: 'bad-token' }]]);
-    expect(room.lock(1).state('door')).toMatchObject({ value: null, unchecked: null });
+    expect(at(cluster, 1).lock.state('door')).toMatchObject({ value: null, unchecked: null });
   });
 });
 
 describe('every call ends', () => {
   test('and leaves nothing behind, however often a node gives up', () => {
-    const room = new LockClass();
-    room.held(1);
+    const cluster = lockCluster();
+    hold(cluster, 1);
     for (let i = 0; i < 10; i++) {
-      room.acquire(2, { waitMs: 300 });
-      room.runFor(CHANGE_MS);
+      acquire(cluster, 2, { waitMs: 300 });
+      cluster.time.runFor(CHANGE_MS);
     }
-    const before = room.sent(2);
-    room.runFor(2_000);
-    expect(room.sent(2) - before).toBeLessThan(50);
+    const before = sendsOf(cluster, 2).length;
+    cluster.time.runFor(2_000);
+    expect(sendsOf(cluster, 2).length - before).toBeLessThan(50);
   });
 
   test('where nobody leads', () => {
-    const room = new LockClass();
-    room.held(1, { leaseMs: 60_000 });
-    room.cutOff(1);
-    room.runFor(2_000);
-    const ends = [room.acquire(1, { waitMs: 100 }, 'window'), room.write(1, 1, 'x'), room.release(1, 1)];
-    room.runFor(2 * CALL_TIMEOUT_MS + LEASE_MS);
+    const cluster = lockCluster();
+    hold(cluster, 1, { leaseMs: 60_000 });
+    split(cluster, [1]);
+    cluster.time.runFor(2_000);
+    const ends = [acquire(cluster, 1, { waitMs: 100 }, 'window'), write(cluster, 1, 1, 'x'), release(cluster, 1, 1)];
+    cluster.time.runFor(2 * CALL_TIMEOUT_MS + LEASE_MS);
     expect(ends).toMatchObject([[{ reason: 'no-leader' }], [{ reason: 'no-leader' }], [{ unknown: true }]]);
   });
 
   test('with a sentence, where it asks for too much', () => {
-    const room = new LockClass();
-    room.held(1);
+    const cluster = lockCluster();
+    hold(cluster, 1);
     const refused = [
-      room.acquire(1, {}, ''),
-      room.acquire(1, {}, 'a'.repeat(65)),
-      room.acquire(1, { leaseMs: 499 }, 'window'),
-      room.acquire(1, { leaseMs: NaN }, 'window'),
-      room.acquire(1, { waitMs: 60_001 }, 'window'),
-      room.acquire(1),
-      room.write(1, 1, 'a'.repeat(5_000)),
+      acquire(cluster, 1, {}, ''),
+      acquire(cluster, 1, {}, 'a'.repeat(65)),
+      acquire(cluster, 1, { leaseMs: 499 }, 'window'),
+      acquire(cluster, 1, { leaseMs: NaN }, 'window'),
+      acquire(cluster, 1, { waitMs: 60_001 }, 'window'),
+      acquire(cluster, 1),
+      write(cluster, 1, 1, 'a'.repeat(5_000)),
     ];
-    const many = Array.from({ length: MAX_LOCKS }, (_, i) => room.acquire(1, { leaseMs: 60_000 }, `${i}`));
-    room.runFor(2 * CALL_TIMEOUT_MS);
+    const many = Array.from({ length: MAX_LOCKS }, (_, i) => acquire(cluster, 1, { leaseMs: 60_000 }, `${i}`));
+    cluster.time.runFor(2 * CALL_TIMEOUT_MS);
     expect(refused.map(([end]) => (end as { reason: string }).reason)).toEqual([
       'bad-name',
       'bad-name',

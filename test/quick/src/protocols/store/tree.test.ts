@@ -1,33 +1,36 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_LEASE_MS, entryIn, type CreateOptions } from '#src/protocols/store/client.ts';
 import type { KvOutcome, StoreOperation } from '#src/protocols/store/commands.ts';
-import { MAX_CLIENTS, MAX_TREE_ENTRIES, Tree, type EntryView } from '#src/protocols/store/tree.ts';
+import { MAX_CLIENTS, MAX_TREE_ENTRIES, Tree } from '#src/protocols/store/tree.ts';
 import type { Json } from '#src/node/vocabulary.ts';
-import { StoreClass } from '../../../../support/simulated/store-class.ts';
+import { at, reload } from '../../../../support/simulated/clusters.ts';
+import {
+  ask,
+  call,
+  leaderOf,
+  put,
+  type StoreCluster,
+  storeCluster,
+} from '../../../../support/simulated/store-cluster.ts';
 
 const done = (value: string) => ({ ok: true, value });
 const refused = (reason: string) => expect.objectContaining({ ok: false, reason }) as KvOutcome;
 
-class TreeClass extends StoreClass {
-  create(rank: number, path: string, options: CreateOptions = {}) {
-    return this.ended(this.ask(rank, ({ tree }, onEnd) => tree.create(path, null, options, onEnd)));
-  }
+const create = (cluster: StoreCluster, index: number, path: string, options: CreateOptions = {}) =>
+  call(cluster, index, ({ tree }, onEnd) => tree.create(path, null, options, onEnd));
 
-  remove(path: string, deep = false) {
-    return this.ended(this.ask(2, ({ tree }, onEnd) => tree.remove(path, deep, onEnd)));
-  }
+const remove = (cluster: StoreCluster, path: string, deep = false) =>
+  call(cluster, 2, ({ tree }, onEnd) => tree.remove(path, deep, onEnd));
 
-  look(path: string): EntryView | null {
-    return entryIn(this.ended(this.ask(3, ({ tree }, onEnd) => tree.look(path, onEnd)))!);
-  }
+const look = (cluster: StoreCluster, path: string) =>
+  entryIn(call(cluster, 3, ({ tree }, onEnd) => tree.look(path, onEnd))!);
 
-  /** Counts this node's notifications about the path. */
-  watch(rank: number, path: string): { count: number } {
-    const told = { count: 0 };
-    this.ask(rank, ({ tree }) => tree.watchOnce(path, () => void (told.count += 1)));
-    this.runFor(200);
-    return told;
-  }
+/** Counts this node's notifications about the path. */
+function watch(cluster: StoreCluster, index: number, path: string): { count: number } {
+  const told = { count: 0 };
+  ask(cluster, index, ({ tree }) => tree.watchOnce(path, () => void (told.count += 1)));
+  cluster.time.runFor(200);
+  return told;
 }
 
 /** One client's writes to a tree of its own. */
@@ -42,68 +45,67 @@ function written(tree = new Tree()) {
 }
 
 test('a place has a value, and places under it', () => {
-  const room = new TreeClass();
-  expect(room.create(1, '/a/b')).toEqual(refused('no-place'));
-  expect(room.create(1, '/a')).toEqual(done('/a'));
-  expect(room.create(2, '/a')).toEqual(refused('exists'));
-  expect(room.create(2, '/a/b')).toEqual(done('/a/b'));
-  expect(room.look('/a')).toMatchObject({ value: null, children: ['b'] });
-  expect(room.remove('/a')).toEqual(refused('not-empty'));
-  expect(room.remove('/a', true)).toEqual({ ok: true });
-  expect([room.look('/a'), room.look('/a/b')]).toEqual([null, null]);
+  const cluster = storeCluster();
+  expect(create(cluster, 1, '/a/b')).toEqual(refused('no-place'));
+  expect(create(cluster, 1, '/a')).toEqual(done('/a'));
+  expect(create(cluster, 2, '/a')).toEqual(refused('exists'));
+  expect(create(cluster, 2, '/a/b')).toEqual(done('/a/b'));
+  expect(look(cluster, '/a')).toMatchObject({ value: null, children: ['b'] });
+  expect(remove(cluster, '/a')).toEqual(refused('not-empty'));
+  expect(remove(cluster, '/a', true)).toEqual({ ok: true });
+  expect([look(cluster, '/a'), look(cluster, '/a/b')]).toEqual([null, null]);
   for (const path of ['a', '/a/', '//', `/${'x'.repeat(129)}`])
-    expect(room.create(1, path)).toEqual(refused('bad-path'));
+    expect(create(cluster, 1, path)).toEqual(refused('bad-path'));
 });
 
 test('PLACE-2 a number is higher than any before, also of what is gone', () => {
-  const room = new TreeClass();
-  room.create(0, '/queue');
-  const next = (rank: number) => room.create(rank, '/queue/n-', { numbered: true });
+  const cluster = storeCluster();
+  create(cluster, 0, '/queue');
+  const next = (index: number) => create(cluster, index, '/queue/n-', { numbered: true });
   expect([next(1), next(2)]).toEqual([done('/queue/n-0000000000'), done('/queue/n-0000000001')]);
-  room.remove('/queue/n-0000000001');
+  remove(cluster, '/queue/n-0000000001');
   expect(next(3)).toEqual(done('/queue/n-0000000002'));
 });
 
 describe('PLACE-3 what is ephemeral ends', () => {
   test('with a node that is silent for three seconds, and not before', () => {
-    const room = new TreeClass();
-    const owner = (room.leader! + 1) % 5;
-    room.create(owner, '/here', { ephemeral: true });
-    room.create(owner, '/stays');
-    expect(room.create(2, '/here/below')).toEqual(refused('no-place'));
-    room.crash(owner);
-    room.runFor(DEFAULT_LEASE_MS - 500);
-    const names = () => room.of(room.leader!).kv.stateMachine.childrenOf('/');
+    const cluster = storeCluster();
+    const owner = (leaderOf(cluster)! + 1) % 5;
+    create(cluster, owner, '/here', { ephemeral: true });
+    create(cluster, owner, '/stays');
+    expect(create(cluster, 2, '/here/below')).toEqual(refused('no-place'));
+    cluster.members[owner]!.crash();
+    cluster.time.runFor(DEFAULT_LEASE_MS - 500);
+    const names = () => at(cluster, leaderOf(cluster)!).kv.stateMachine.childrenOf('/');
     expect(names()).toEqual(['here', 'stays']);
-    room.runFor(1_500);
+    cluster.time.runFor(1_500);
     expect(names()).toEqual(['stays']);
   });
 
   test('with the incarnation that made it, if its node is back at once', () => {
-    const room = new TreeClass();
-    room.create(1, '/here', { ephemeral: true });
-    room.crash(1);
-    room.restart(1);
-    room.runFor(2_000);
-    expect(room.look('/')!.children).toEqual([]);
+    const cluster = storeCluster();
+    create(cluster, 1, '/here', { ephemeral: true });
+    reload(cluster, 1);
+    cluster.time.runFor(2_000);
+    expect(look(cluster, '/')!.children).toEqual([]);
   });
 });
 
 test('PLACE-4 whoever watches a place hears of its next change, once, whoever leads by then', () => {
-  const room = new TreeClass();
-  room.create(0, '/lock');
-  const [one, above] = [room.watch(1, '/lock'), room.watch(3, '/')];
-  room.create(0, '/lock/x');
-  room.runFor(200);
+  const cluster = storeCluster();
+  create(cluster, 0, '/lock');
+  const [one, above] = [watch(cluster, 1, '/lock'), watch(cluster, 3, '/')];
+  create(cluster, 0, '/lock/x');
+  cluster.time.runFor(200);
   expect([one.count, above.count]).toEqual([1, 0]);
-  const leader = room.leader!;
+  const leader = leaderOf(cluster)!;
   const [witness, writer] = [(leader + 1) % 5, (leader + 2) % 5];
-  const late = room.watch(witness, '/lock');
-  room.crash(leader);
-  room.runFor(10_000);
+  const late = watch(cluster, witness, '/lock');
+  cluster.members[leader]!.crash();
+  cluster.time.runFor(10_000);
   expect(late.count).toBe(0);
-  room.create(writer, '/lock/y');
-  room.runFor(10_000);
+  create(cluster, writer, '/lock/y');
+  cluster.time.runFor(10_000);
   expect(late.count).toBe(1);
 });
 
@@ -142,9 +144,9 @@ test('KV-3 a retried command gets the same answer, as long as its client is amon
 });
 
 test('FENCE-2 a node that is declared dead changes nothing in the tree, but may look', () => {
-  const room = new TreeClass();
-  room.create(0, '/a');
-  room.of(1).kv.isDeclaredDead = () => true;
-  expect(room.create(1, '/b')).toEqual(refused('declared-dead'));
-  expect(room.ended(room.ask(1, ({ tree }, onEnd) => tree.get('/a', onEnd)))).toEqual({ ok: true, value: null });
+  const cluster = storeCluster();
+  create(cluster, 0, '/a');
+  at(cluster, 1).kv.isDeclaredDead = () => true;
+  expect(create(cluster, 1, '/b')).toEqual(refused('declared-dead'));
+  expect(call(cluster, 1, ({ tree }, onEnd) => tree.get('/a', onEnd))).toEqual({ ok: true, value: null });
 });

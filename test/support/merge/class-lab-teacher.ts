@@ -2,11 +2,9 @@ import { type Words, textOf } from '#src/room/slides/words.ts';
 import * as v from 'valibot';
 import { runToEnd } from '#client/platform/time/slices.ts';
 import { type BoardAction, type Edit, editIdOf } from '#src/protocols/merge/edit.ts';
-import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import { WatchedBoards } from '#src/protocols/board/watched.ts';
 import { copyEdits } from './copy-edits.ts';
 import { EVERY_ENGINE } from './every-engine.ts';
-import { RankedClass } from '../simulated/ranked-class.ts';
 import { timeOfDay } from '#client/platform/time-words.ts';
 import {
   type ClassPlay,
@@ -25,11 +23,14 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import type { ClassRound } from '#src/room/activity/class-round.ts';
 import { type Slide, wordsSchema } from '#src/room/slides/slide.ts';
 import { type Crdts, KeptReplays } from '#src/lesson/observer/kept-replays.ts';
+import { annotationsOf, at, idOf, idsOf, indexesOf, indexOf } from '../simulated/clusters.ts';
+import { type BoardCluster, boardCluster, write } from '../simulated/board-cluster.ts';
 
 const CRDTS = new Map(COMPARED_CRDTS.map((name) => [name, EVERY_ENGINE[name]]));
 
-/** Real boards in virtual time, taken through class labs. The teacher only knows the signed edits, and their times. */
-export class TwoSidedClass extends RankedClass<Board> {
+/** Takes a cluster of boards through class labs. It only knows the signed edits, and their times. */
+export class ClassLabTeacher {
+  readonly cluster: BoardCluster;
   round: ClassRound = {
     number: 0,
     edition: 0,
@@ -42,7 +43,7 @@ export class TwoSidedClass extends RankedClass<Board> {
   };
   /** Every edit that was made, in the order of making, with the true facts about it. */
   readonly made = new Map<Edit, { readonly at: number; readonly wasUnplugged: boolean }>();
-  readonly nameOf = (id: NodeId) => `Student${this.rankOf(id)}`;
+  readonly nameOf = (id: NodeId) => `Student${indexOf(this.cluster, id)}`;
   readonly text = (words: Words = []) => textOf(words, this.nameOf);
   #play!: ClassPlay;
   #stepIndex = 0;
@@ -51,20 +52,20 @@ export class TwoSidedClass extends RankedClass<Board> {
   readonly #skewsMs = new Map<number, number>();
 
   constructor(nodes: number, seed = 1) {
-    super({ nodes, seed, protocols: (node) => node.add(boardProtocolOf([EVERY_ENGINE.lww, EVERY_ENGINE.crdt])) });
-    this.runFor(400);
+    this.cluster = boardCluster(nodes, [EVERY_ENGINE.lww, EVERY_ENGINE.crdt], { seed });
+    this.cluster.time.runFor(400);
   }
 
-  editsOf(rank: number): Edit[] {
-    return this.machine(rank).protocols.records.map(({ edit }) => edit);
+  editsOf(index: number): Edit[] {
+    return at(this.cluster, index).records.map(({ edit }) => edit);
   }
 
-  ownCopy(rank: number): OwnCopy {
+  ownCopy(index: number): OwnCopy {
     return {
-      id: this.id(rank),
-      edits: this.editsOf(rank),
-      classSize: this.ranks.length,
-      isPlugged: !this.#unplugged.has(rank),
+      id: idOf(this.cluster, index),
+      edits: this.editsOf(index),
+      classSize: this.cluster.members.length,
+      isPlugged: !this.#unplugged.has(index),
     };
   }
 
@@ -72,31 +73,34 @@ export class TwoSidedClass extends RankedClass<Board> {
     return this.#play.steps[this.#stepIndex]!;
   }
 
-  offers(rank: number): Offers {
-    return this.current.offers(this.round, this.ownCopy(rank));
+  offers(index: number): Offers {
+    return this.current.offers(this.round, this.ownCopy(index));
   }
 
   /** Does nothing unless the student's page offers it. */
-  add(rank: number, text: string): void {
-    this.write(rank, this.offers(rank).add?.(text));
+  add(index: number, text: string): void {
+    this.write(index, this.offers(index).add?.(text));
   }
 
-  write(rank: number, ...actions: readonly (BoardAction | null | undefined)[]): void {
+  write(index: number, ...actions: readonly (BoardAction | null | undefined)[]): void {
     for (const action of actions.flatMap((each) => each ?? [])) {
-      this.step(rank, (board) => board.edit(action));
-      this.made.set(this.editsOf(rank).at(-1)!, { at: this.time.now(), wasUnplugged: this.#unplugged.has(rank) });
-      this.#watched.add(this.annotations('edit', rank).at(-1)!);
+      write(this.cluster, index, action);
+      this.made.set(this.editsOf(index).at(-1)!, {
+        at: this.cluster.time.now(),
+        wasUnplugged: this.#unplugged.has(index),
+      });
+      this.#watched.add(annotationsOf(this.cluster, 'edit', index).at(-1)!);
     }
-    copyEdits([this.machine(rank).protocols], this.#watched);
+    copyEdits([at(this.cluster, index)], this.#watched);
   }
 
-  setPlug(rank: number, isIn: boolean): void {
-    this.#unplugged[isIn ? 'delete' : 'add'](rank);
+  setPlug(index: number, isIn: boolean): void {
+    this.#unplugged[isIn ? 'delete' : 'add'](index);
     this.#applyFaults();
   }
 
-  setSkew(rank: number, ms: number): void {
-    this.#skewsMs.set(rank, ms);
+  setSkew(index: number, ms: number): void {
+    this.#skewsMs.set(index, ms);
     this.#applyFaults();
   }
 
@@ -110,7 +114,7 @@ export class TwoSidedClass extends RankedClass<Board> {
   next(): void {
     this.#stepIndex += 1;
     const { wall, gives } = this.current;
-    const nodes = this.ranks.map((rank) => ({ id: this.id(rank), isSimulated: false, availability: 'ready' }) as const);
+    const nodes = idsOf(this.cluster).map((id) => ({ id, isSimulated: false, availability: 'ready' }) as const);
     this.round = {
       ...this.round,
       wall,
@@ -125,7 +129,8 @@ export class TwoSidedClass extends RankedClass<Board> {
     this.round = { ...this.round, wall: null };
     this.#unplugged.clear();
     this.#applyFaults();
-    while (this.ranks.some((rank) => this.editsOf(rank).length < this.made.size)) this.runFor(500);
+    while (indexesOf(this.cluster).some((index) => this.editsOf(index).length < this.made.size))
+      this.cluster.time.runFor(500);
     const seen = this.seen();
     const [replays, edits] = [new KeptReplays(), this.#play.comparedEdits(this.round, seen.edits)];
     // The teacher's page has replayed some of the edits before.
@@ -148,7 +153,7 @@ export class TwoSidedClass extends RankedClass<Board> {
     return {
       edits: board.edits,
       records: board.log.signed.edits.records,
-      awake: this.ranks.map((rank) => this.id(rank)),
+      awake: idsOf(this.cluster),
       madeAt: (edit) => board.madeAt(edit),
       wasUnplugged: (edit) => away.has(editIdOf(edit)),
       isCounted: () => true,
@@ -159,22 +164,21 @@ export class TwoSidedClass extends RankedClass<Board> {
     return this.current.slide(this.round, this.seen());
   }
 
-  ownSlide(rank: number): Slide {
-    return this.current.ownSlide(this.round, this.ownCopy(rank));
+  ownSlide(index: number): Slide {
+    return this.current.ownSlide(this.round, this.ownCopy(index));
   }
 
   #applyFaults(): void {
     const { wall } = this.round;
-    const blue = this.ranks.filter((rank) => sideOf(this.round, this.id(rank)) === 'blue');
+    const { members } = this.cluster;
+    const isBlue = members.map(({ id }) => sideOf(this.round, id) === 'blue');
     const isCut = (a: number, b: number) =>
-      this.#unplugged.has(a) || this.#unplugged.has(b) || (wall !== null && blue.includes(a) !== blue.includes(b));
-    const rules = this.ranks.flatMap((a) =>
-      this.ranks.flatMap((b) => (a !== b && isCut(a, b) ? { from: this.id(a), to: this.id(b), cut: true } : [])),
+      this.#unplugged.has(a) || this.#unplugged.has(b) || (wall !== null && isBlue[a] !== isBlue[b]);
+    const rules = members.flatMap(({ id: from }, a) =>
+      members.flatMap(({ id: to }, b) => (a !== b && isCut(a, b) ? { from, to, cut: true } : [])),
     );
     this.cluster.setRules(rules);
-    for (const rank of this.ranks)
-      this.machine(rank).wallClock.setOffset(
-        (this.#skewsMs.get(rank) ?? 0) + (wall && blue.includes(rank) ? wall.blueAheadMs : 0),
-      );
+    for (const [index, { wallClock }] of members.entries())
+      wallClock.setOffset((this.#skewsMs.get(index) ?? 0) + (wall && isBlue[index] ? wall.blueAheadMs : 0));
   }
 }
