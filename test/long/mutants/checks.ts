@@ -1,7 +1,6 @@
 import type { Protocol, ProtocolDefinition } from '#src/node/runtime/protocol.ts';
 import type { Simulation } from '#src/simulator/scenarios/campaign.ts';
 import type { TimedFault } from '#src/simulator/fault.ts';
-import type { TraceEvent } from '#src/node/trace/event.ts';
 
 /**
  * Looks for a bug, with or without faults, and returns whether it found one. Its imports must wait until it's
@@ -103,18 +102,15 @@ export const deliveriesOneWay: Check = {
 export const islandsMeet: Check = {
   name: 'islands that should meet',
   async finds(faults) {
-    const { OverlayClass } = await import('../../support/simulated/overlay-class.ts');
-    const room = new OverlayClass({ nodes: 16, fullMeshUpTo: 0, activeView: 4 });
-    room.runFor(20_000);
-    const { members } = room.cluster;
-    const half = new Set(members.slice(8).map(({ id }) => id));
-    const across = members.flatMap(({ id: from }) =>
-      members.flatMap(({ id: to }) => (half.has(from) === half.has(to) ? [] : [{ from, to }])),
-    );
-    room.cluster.setRules(faults ? across.map((way) => ({ ...way, blackhole: true })) : []);
-    room.runFor(60_000);
-    room.cluster.setRules([]);
-    return room.oneWithin(10_000) === null;
+    const { overlayCluster, partCountOf } = await import('../../support/simulated/overlay-cluster.ts');
+    const { split } = await import('../../support/simulated/clusters.ts');
+    const cluster = overlayCluster({ nodes: 16, fullMeshUpTo: 0, activeView: 4 });
+    cluster.time.runFor(20_000);
+    if (faults) split(cluster, [0, 1, 2, 3, 4, 5, 6, 7]);
+    cluster.time.runFor(60_000);
+    cluster.setRules([]);
+    for (let ms = 0; ms < 10_000 && partCountOf(cluster) > 1; ms += 50) cluster.time.runFor(50);
+    return partCountOf(cluster) > 1;
   },
 };
 
@@ -122,16 +118,16 @@ export const islandsMeet: Check = {
 export const newcomers: Check = {
   name: 'newcomers in a ring',
   async finds() {
-    const { OverlayClass } = await import('../../support/simulated/overlay-class.ts');
+    const { graphOf, overlayCluster } = await import('../../support/simulated/overlay-cluster.ts');
     const { componentsOf } = await import('#src/node/network/connected-components.ts');
     let present = 8;
     const knows = (self: number, other: number) => Math.max(self, other) < present;
-    const room = new OverlayClass({ nodes: 24, fullMeshUpTo: 0, activeView: 2, knows });
+    const cluster = overlayCluster({ nodes: 24, fullMeshUpTo: 0, activeView: 2, knows });
     // One alone would only open the ring.
-    for (room.runFor(20_000); present < 24; present += 8)
+    for (cluster.time.runFor(20_000); present < 24; present += 8)
       for (let step = 0; step < 100; step++) {
-        if (componentsOf(room.graph()).filter((part) => part.some((index) => index < 8)).length > 1) return true;
-        room.runFor(50);
+        if (componentsOf(graphOf(cluster)).filter((part) => part.some((index) => index < 8)).length > 1) return true;
+        cluster.time.runFor(50);
       }
     return false;
   },
@@ -139,15 +135,8 @@ export const newcomers: Check = {
 
 /** A full mesh, and the events of each of its nodes so far. */
 async function traced<Message, P extends Protocol<Message>>(nodes: number, definition: ProtocolDefinition<Message, P>) {
-  const { Cluster } = await import('#src/simulator/cluster.ts');
-  const events: TraceEvent[] = [];
-  const cluster = new Cluster<P>({
-    nodes,
-    seed: 1,
-    protocols: (node) => node.add(definition),
-    trace: (event) => events.push(event),
-  });
-  cluster.linkAll();
-  const traces = () => cluster.members.map(({ id }) => events.filter(({ node }) => node === id));
+  const { eventsOf, tracedCluster } = await import('../../support/simulated/clusters.ts');
+  const cluster = tracedCluster({ nodes, seed: 1, protocols: (node) => node.add(definition) });
+  const traces = () => cluster.members.map((_, index) => eventsOf(cluster, index));
   return { cluster, traces };
 }

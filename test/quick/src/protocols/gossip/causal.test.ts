@@ -4,7 +4,8 @@ import type { GossipOptions } from '#src/protocols/gossip/gossip.ts';
 import type { WireBroadcast } from '#src/protocols/gossip/messages.ts';
 import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
-import { ALONE, gossipCluster, HOPS_MS, LONG_MS, tell } from './gossip-cluster.ts';
+import { annotationsOf, at, link } from '../../../../support/simulated/clusters.ts';
+import { ALONE, gossipCluster, HOPS_MS, LONG_MS, tell } from '../../../../support/simulated/gossip-cluster.ts';
 
 const CAUSAL: Partial<GossipOptions> = { ...ALONE, causal: true };
 const [a, b, c] = [testNodeId(7), testNodeId(8), testNodeId(9)];
@@ -14,9 +15,10 @@ const past = (origin: typeof a, upTo = 1) => ({ origin, incarnation: 1, upTo });
 /** A node that receives broadcasts from strangers. */
 function listening(choices = CAUSAL) {
   const made = gossipCluster(1, { choices });
-  const take = (...changes: Partial<WireBroadcast>[]) => made.at(0).receive(c, tell(...changes));
+  const { cluster } = made;
+  const take = (...changes: Partial<WireBroadcast>[]) => at(cluster, 0).receive(c, tell(...changes));
   const ids = () => made.delivered[0]!.map(({ id }) => id);
-  return { ...made, take, ids, delivered: made.delivered[0]!, node: made.at(0) };
+  return { ...made, take, ids, delivered: made.delivered[0]!, node: at(cluster, 0) };
 }
 
 describe('CAUSAL-3 a broadcast', () => {
@@ -24,28 +26,28 @@ describe('CAUSAL-3 a broadcast', () => {
     [false, ['answer', 'question']],
     [true, ['question', 'answer']],
   ])('comes after what its origin had heard, though its way is shorter: %s', (causal, heard) => {
-    const { at, cluster, run, payloads } = gossipCluster(3, {
+    const { cluster, payloads } = gossipCluster(3, {
       choices: { ...ALONE, causal },
       delay: (from, to) => (from === 0 && to === 2 ? 500 : 1),
     });
     cluster.linkAll();
-    at(1).onDeliver(({ payload }) => {
-      if (payload === 'question') at(1).broadcast('answer');
+    at(cluster, 1).onDeliver(({ payload }) => {
+      if (payload === 'question') at(cluster, 1).broadcast('answer');
     });
-    at(0).broadcast('question');
-    run(LONG_MS);
+    at(cluster, 0).broadcast('question');
+    cluster.time.runFor(LONG_MS);
     expect(payloads(2)).toEqual(heard);
   });
 
   test('waits for all of the past that it names, and an annotation says for what', () => {
-    const { take, ids, annotations } = listening();
+    const { cluster, take, ids } = listening();
     take({ origin: c, causes: [past(a), past(b, 2)] });
     take({ origin: a });
     take({ origin: b });
     expect(ids()).toEqual([`${a}.1.1`, `${b}.1.1`]);
     take({ origin: b, sequence: 2 });
     expect(ids().slice(2)).toEqual([`${b}.1.2`, `${c}.1.1`]);
-    expect(annotations('held')).toMatchObject([{ detail: { id: `${c}.1.1`, from: c, for: `${a}.1` } }]);
+    expect(annotationsOf(cluster, 'held')).toMatchObject([{ detail: { id: `${c}.1.1`, from: c, for: `${a}.1` } }]);
   });
 
   test('that a listener answers with comes after it for all listeners', () => {
@@ -60,13 +62,13 @@ describe('CAUSAL-3 a broadcast', () => {
 
 describe('CAUSAL-4 what is held', () => {
   test('for as long as may be is delivered out of order, and says so', () => {
-    const { take, delivered, run, annotations } = listening();
+    const { cluster, take, delivered } = listening();
     take({ origin: c, causes: [past(a)] });
-    run(MAX_HELD_MS - 1);
+    cluster.time.runFor(MAX_HELD_MS - 1);
     expect(delivered).toEqual([]);
-    run(2);
+    cluster.time.runFor(2);
     expect(delivered).toMatchObject([{ id: `${c}.1.1`, outOfOrder: true }]);
-    expect(annotations('overdue')).toMatchObject([{ detail: { id: `${c}.1.1`, from: c } }]);
+    expect(annotationsOf(cluster, 'overdue')).toMatchObject([{ detail: { id: `${c}.1.1`, from: c } }]);
     // If the missing broadcast arrives after all, it's still delivered.
     take({ origin: a });
     expect(delivered[1]).toMatchObject({ id: `${a}.1.1`, outOfOrder: false });
@@ -86,9 +88,9 @@ describe('CAUSAL-4 what is held', () => {
 });
 
 test('what was waited for in vain once is not waited for again', () => {
-  const { take, delivered, run } = listening();
+  const { cluster, take, delivered } = listening();
   take({ origin: c, causes: [past(a)] });
-  run(MAX_HELD_MS + 1);
+  cluster.time.runFor(MAX_HELD_MS + 1);
   take({ origin: b, causes: [past(a), past(c)] });
   expect(delivered[1]).toMatchObject({ id: `${b}.1.1`, heldMs: 0, outOfOrder: true });
   // If more than that is missing, it does wait.
@@ -97,11 +99,11 @@ test('what was waited for in vain once is not waited for again', () => {
 });
 
 test('what was given up as lost is not waited for', () => {
-  const { take, delivered, run, node } = listening({ ...CAUSAL, antiEntropy: true });
+  const { cluster, take, delivered, node } = listening({ ...CAUSAL, antiEntropy: true });
   take({ origin: a, sequence: 3 });
   node.receive(c, { type: 'repair', broadcasts: [], hasMore: false, lost: [past(a, 2)] });
   expect(delivered).toEqual([]);
-  run(MAX_HELD_MS - 1);
+  cluster.time.runFor(MAX_HELD_MS - 1);
   expect(delivered).toMatchObject([{ id: `${a}.1.3`, outOfOrder: false }]);
 });
 
@@ -121,10 +123,10 @@ test('CAUSAL-7 switched off, it delivers what is held; on again, what was delive
 });
 
 test('what is held is passed on', () => {
-  const { at, link, run, delivered } = gossipCluster(3, { choices: CAUSAL });
-  link([0, 1], [1, 2]);
-  at(0).receive(c, tell({ origin: b, causes: [past(a)] }));
-  run(HOPS_MS);
+  const { cluster, delivered } = gossipCluster(3, { choices: CAUSAL });
+  link(cluster, [0, 1], [1, 2]);
+  at(cluster, 0).receive(c, tell({ origin: b, causes: [past(a)] }));
+  cluster.time.runFor(HOPS_MS);
   expect(delivered).toEqual([[], [], []]);
-  expect([0, 1, 2].map((node) => at(node).inspect().held)).toEqual([1, 1, 1]);
+  expect([0, 1, 2].map((node) => at(cluster, node).inspect().held)).toEqual([1, 1, 1]);
 });

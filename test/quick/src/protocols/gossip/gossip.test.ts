@@ -4,31 +4,41 @@ import { MAX_PAYLOAD_BYTES, MAX_SOURCES, MAX_BATCH_BYTES } from '#src/protocols/
 import type { Json } from '#src/node/vocabulary.ts';
 import { encodedBytes } from '#src/node/wire/frame.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
-import { gossipCluster, HOPS_MS, LONG_MS, STRANGER, tell, makeBroadcast } from './gossip-cluster.ts';
+import { annotationsOf, at, idOf, link } from '../../../../support/simulated/clusters.ts';
+import {
+  gossipCluster,
+  HOPS_MS,
+  LONG_MS,
+  makeBroadcast,
+  STRANGER,
+  tell,
+} from '../../../../support/simulated/gossip-cluster.ts';
 
 describe('GOSSIP-1 a delivery', () => {
   test('is at once at the origin, and says how it came, in the trace too', () => {
-    const { at, id: idOf, run, link, delivered, annotations } = gossipCluster(3);
-    link([0, 1], [1, 2]);
-    at(0).onDeliver(() => expect.unreachable())();
-    const { id } = at(0).broadcast({ say: 'hi' });
-    const from = idOf(0);
+    const { cluster, delivered } = gossipCluster(3);
+    link(cluster, [0, 1], [1, 2]);
+    at(cluster, 0).onDeliver(() => expect.unreachable())();
+    const { id } = at(cluster, 0).broadcast({ say: 'hi' });
+    const from = idOf(cluster, 0);
     expect(id).toBe(`${from}.1.1`);
     expect(delivered[0]).toHaveLength(1);
-    run(HOPS_MS);
+    cluster.time.runFor(HOPS_MS);
     for (const node of [0, 1, 2]) {
       const how = { hops: node, heldMs: 0 };
       const arrival = node === 0 ? 'origin' : 'eager';
       const payload = { say: 'hi' };
       expect(delivered[node]).toEqual([{ id, from, payload, outOfOrder: false, arrival, ...how }]);
-      expect(annotations('deliver')[node]).toEqual({ node, detail: { id, from, by: arrival, ...how } });
+      const { node: by, detail } = annotationsOf(cluster, 'deliver')[node]!;
+      expect([by, detail]).toEqual([idOf(cluster, node), { id, from, by: arrival, ...how }]);
     }
   });
 
   test('is once, whatever comes again in whatever way', () => {
-    const { at, delivered } = gossipCluster(1);
-    for (const how of ['eager', 'graft'] as const) at(0).receive(STRANGER, { ...tell({}, { sequence: 3 }, {}), how });
-    at(0).receive(STRANGER, {
+    const { cluster, delivered } = gossipCluster(1);
+    for (const how of ['eager', 'graft'] as const)
+      at(cluster, 0).receive(STRANGER, { ...tell({}, { sequence: 3 }, {}), how });
+    at(cluster, 0).receive(STRANGER, {
       type: 'repair',
       broadcasts: [makeBroadcast()],
       hasMore: false,
@@ -38,46 +48,46 @@ describe('GOSSIP-1 a delivery', () => {
   });
 
   test('is another one for another incarnation of the origin, which has heard of the first one too (GOSSIP-3)', () => {
-    const { at, cluster, run, payloads } = gossipCluster(2);
+    const { cluster, payloads } = gossipCluster(2);
     cluster.linkAll();
-    at(0).broadcast('first life');
-    run(HOPS_MS);
+    at(cluster, 0).broadcast('first life');
+    cluster.time.runFor(HOPS_MS);
     cluster.members[0]!.crash();
     cluster.restart(0, true);
-    run(LONG_MS);
-    at(0).broadcast('second life');
-    run(HOPS_MS);
+    cluster.time.runFor(LONG_MS);
+    at(cluster, 0).broadcast('second life');
+    cluster.time.runFor(HOPS_MS);
     for (const node of [0, 1]) expect(payloads(node)).toEqual(['first life', 'second life']);
   });
 });
 
 test('GOSSIP-3 who comes late gets what was said before, from neighbours of neighbours, and by the dead', () => {
-  const { at, cluster, run, link, payloads } = gossipCluster(4);
-  link([0, 1], [1, 2]);
-  for (const text of ['a', 'b', 'c']) at(0).broadcast(text);
-  run(LONG_MS);
+  const { cluster, payloads } = gossipCluster(4);
+  link(cluster, [0, 1], [1, 2]);
+  for (const text of ['a', 'b', 'c']) at(cluster, 0).broadcast(text);
+  cluster.time.runFor(LONG_MS);
   cluster.members[0]!.crash();
-  link([2, 3]);
-  run(LONG_MS);
+  link(cluster, [2, 3]);
+  cluster.time.runFor(LONG_MS);
   expect(payloads(3)).toEqual(['a', 'b', 'c']);
 });
 
 test('GOSSIP-4 a payload is told as it was; what is too large or no plain JSON is refused', () => {
-  const { at, payloads } = gossipCluster(1);
+  const { cluster, payloads } = gossipCluster(1);
   const payload = { list: [1] };
-  at(0).broadcast(payload);
+  at(cluster, 0).broadcast(payload);
   payload.list.push(2);
   expect(payloads(0)).toEqual([{ list: [1] }]);
   for (const unfit of [NaN, new Date(0), 'x'.repeat(MAX_PAYLOAD_BYTES)])
-    expect(() => at(0).broadcast(unfit as Json)).toThrow(UnfitPayload);
+    expect(() => at(cluster, 0).broadcast(unfit as Json)).toThrow(UnfitPayload);
 });
 
 describe('GOSSIP-9 what does not fit', () => {
   test('a node takes nothing of its own incarnation from others', () => {
-    const { at, id, delivered } = gossipCluster(1);
-    at(0).receive(STRANGER, tell({ origin: id(0) }, { origin: id(0), incarnation: 2 }));
+    const { cluster, delivered } = gossipCluster(1);
+    at(cluster, 0).receive(STRANGER, tell({ origin: idOf(cluster, 0) }, { origin: idOf(cluster, 0), incarnation: 2 }));
     expect(delivered[0]).toEqual([]);
-    expect(at(0).broadcast('mine').id).toBe(`${id(0)}.1.1`);
+    expect(at(cluster, 0).broadcast('mine').id).toBe(`${idOf(cluster, 0)}.1.1`);
   });
 });
 
@@ -85,43 +95,43 @@ describe('GOSSIP-11 what others pass on', () => {
   const FORGED = { ...makeBroadcast({ payload: 'forged' }), payload: 'something else' };
 
   test('counts only if its origin has signed it, and a forged one doesn’t stand in for the real one', () => {
-    const { at, id, payloads } = gossipCluster(2);
-    at(0).receive(id(1), tell(FORGED));
+    const { cluster, payloads } = gossipCluster(2);
+    at(cluster, 0).receive(idOf(cluster, 1), tell(FORGED));
     expect(payloads(0)).toEqual([]);
-    at(0).receive(id(1), tell({ payload: 'real' }));
+    at(cluster, 0).receive(idOf(cluster, 1), tell({ payload: 'real' }));
     expect(payloads(0)).toEqual(['real']);
   });
 
   test('needs no check if it comes from its origin', () => {
-    const { at, payloads } = gossipCluster(1);
-    at(0).receive(STRANGER, tell({ payload: 'hi', proof: new Uint8Array() }));
+    const { cluster, payloads } = gossipCluster(1);
+    at(cluster, 0).receive(STRANGER, tell({ payload: 'hi', proof: new Uint8Array() }));
     expect(payloads(0)).toEqual(['hi']);
   });
 });
 
 test('GOSSIP-7 no number of invented nodes makes this one forget its neighbours', () => {
-  const { at, cluster, run, payloads } = gossipCluster(3);
+  const { cluster, payloads } = gossipCluster(3);
   cluster.linkAll();
-  at(1).broadcast('first');
-  run(LONG_MS);
-  for (let n = 100; n < 100 + MAX_SOURCES; n++) at(0).receive(testNodeId(n), tell({ origin: testNodeId(n) }));
-  at(1).broadcast('second');
-  run(LONG_MS);
+  at(cluster, 1).broadcast('first');
+  cluster.time.runFor(LONG_MS);
+  for (let n = 100; n < 100 + MAX_SOURCES; n++) at(cluster, 0).receive(testNodeId(n), tell({ origin: testNodeId(n) }));
+  at(cluster, 1).broadcast('second');
+  cluster.time.runFor(LONG_MS);
   expect(payloads(0)).toContain('second');
 });
 
 test('what follows closely goes together, after the first, in its order and in messages of about 64 KiB', () => {
-  const { at, cluster, run, of, payloads } = gossipCluster(2);
+  const { cluster, of, payloads } = gossipCluster(2);
   cluster.linkAll();
-  for (let n = 0; n < 20; n++) at(0).broadcast(n);
-  run(2 * PUSH_GAP_MS);
+  for (let n = 0; n < 20; n++) at(cluster, 0).broadcast(n);
+  cluster.time.runFor(2 * PUSH_GAP_MS);
   expect(of('tell').map(({ message }) => message.broadcasts.length)).toEqual([1, 19]);
   expect(payloads(1)).toEqual(Array.from({ length: 20 }, (_, n) => n));
-  for (let n = 0; n < 30; n++) at(0).broadcast('x'.repeat(10_000));
+  for (let n = 0; n < 30; n++) at(cluster, 0).broadcast('x'.repeat(10_000));
   // As soon as there's enough for a full message, it's sent.
-  run(2);
+  cluster.time.runFor(2);
   expect(payloads(1).length).toBeGreaterThan(40);
-  run(PUSH_GAP_MS + 5);
+  cluster.time.runFor(PUSH_GAP_MS + 5);
   expect(payloads(1)).toHaveLength(50);
   expect(of('tell').length).toBeLessThan(10);
   for (const { message } of of('tell')) expect(encodedBytes(message)).toBeLessThan(MAX_BATCH_BYTES + 1_000);

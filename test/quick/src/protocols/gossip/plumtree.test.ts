@@ -2,12 +2,14 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { GRAFT_AFTER_MS, HINT_AFTER_MS, NEXT_GRAFT_AFTER_MS } from '#src/protocols/gossip/plumtree.ts';
 import { tries } from '../../../../support/tries.ts';
-import { ALONE, gossipCluster, HOPS_MS, LONG_MS, makeBroadcast } from './gossip-cluster.ts';
+import { annotationsOf, at, blackhole, eventsOf, idOf, link } from '../../../../support/simulated/clusters.ts';
+import { ALONE, gossipCluster, HOPS_MS, LONG_MS, makeBroadcast } from '../../../../support/simulated/gossip-cluster.ts';
 
 /** Four nodes in a ring, so everything from 0 reaches 2 from both sides. */
 function ring() {
   const made = gossipCluster(4, { choices: ALONE });
-  made.link([0, 1], [1, 2], [2, 3], [3, 0]);
+  const { cluster } = made;
+  link(cluster, [0, 1], [1, 2], [2, 3], [3, 0]);
   const ways = (type: 'tell' | 'prune') =>
     made
       .of(type)
@@ -15,24 +17,24 @@ function ring() {
       .sort();
   const say = (node: number, text = 'hi') => {
     made.arrived.length = 0;
-    made.at(node).broadcast(text);
-    made.run(HOPS_MS);
+    at(cluster, node).broadcast(text);
+    cluster.time.runFor(HOPS_MS);
   };
   /** A sync with 3 gives 2 the next broadcast of 0 in advance. */
   const repair = () => {
-    const broadcasts = [makeBroadcast({ origin: made.id(0) })];
-    made.at(2).receive(made.id(3), { type: 'repair', broadcasts, hasMore: false, lost: [] });
+    const broadcasts = [makeBroadcast({ origin: idOf(cluster, 0) })];
+    at(cluster, 2).receive(idOf(cluster, 3), { type: 'repair', broadcasts, hasMore: false, lost: [] });
   };
   return { ...made, ways, say, repair };
 }
 
 describe('TREE-1 in a full mesh', () => {
   test('the first broadcast of each node costs N - 1 messages of one hop, and so does every other', () => {
-    const { cluster, at, run, of, delivered } = gossipCluster(6);
+    const { cluster, of, delivered } = gossipCluster(6);
     cluster.linkAll();
     for (const round of [1, 2]) {
-      for (let node = 0; node < 6; node++) at(node).broadcast(round);
-      run(HOPS_MS);
+      for (let node = 0; node < 6; node++) at(cluster, node).broadcast(round);
+      cluster.time.runFor(HOPS_MS);
     }
     expect([of('tell').length, of('prune').length]).toEqual([2 * 6 * 5, 0]);
     expect(delivered.flat().every(({ hops }) => hops <= 1)).toBe(true);
@@ -41,14 +43,14 @@ describe('TREE-1 in a full mesh', () => {
 
 test('in any graph a tree is found by the first broadcast, and then costs N - 1', () => {
   const nodes = 12;
-  const { at, run, link, of, arrived, delivered } = gossipCluster(nodes);
-  for (let node = 0; node < nodes; node++) link([node, (node + 1) % nodes], [node, (node + 5) % nodes]);
+  const { cluster, of, arrived, delivered } = gossipCluster(nodes);
+  for (let node = 0; node < nodes; node++) link(cluster, [node, (node + 1) % nodes], [node, (node + 5) % nodes]);
   /** Every node broadcasts in turn. Returns how many messages that took. */
   const eachSays = () => {
     arrived.length = 0;
     for (let node = 0; node < nodes; node++) {
-      at(node).broadcast('hi');
-      run(4 * HOPS_MS);
+      at(cluster, node).broadcast('hi');
+      cluster.time.runFor(4 * HOPS_MS);
     }
     return of('tell').length;
   };
@@ -69,24 +71,24 @@ describe('of two links that bring the same', () => {
 });
 
 test('an origin tells all of its neighbours, whatever they ask for', () => {
-  const { at, id, say, ways } = ring();
-  at(0).receive(id(1), { type: 'prune', origins: [id(0)] });
+  const { cluster, say, ways } = ring();
+  at(cluster, 0).receive(idOf(cluster, 1), { type: 'prune', origins: [idOf(cluster, 0)] });
   say(0);
   expect(ways('tell')).toEqual(expect.arrayContaining(['0>1', '0>3']));
 });
 
 describe('hints', () => {
   test('go to one lazy neighbour in turn where comparisons stand behind, all in one message', () => {
-    const { cluster, at, run, of } = gossipCluster(5);
+    const { cluster, of } = gossipCluster(5);
     cluster.linkAll();
-    for (const text of ['a', 'b', 'c']) at(0).broadcast(text);
-    run(HINT_AFTER_MS + HOPS_MS);
+    for (const text of ['a', 'b', 'c']) at(cluster, 0).broadcast(text);
+    cluster.time.runFor(HINT_AFTER_MS + HOPS_MS);
     const first = of('have');
     // One hint from each of the four receivers, about all three broadcasts.
     expect(first.map(({ from }) => from).sort()).toEqual([1, 2, 3, 4]);
     for (const { message } of first) expect(message.ranges).toMatchObject([{ first: 1, last: 3 }]);
-    at(0).broadcast('d');
-    run(HINT_AFTER_MS + HOPS_MS);
+    at(cluster, 0).broadcast('d');
+    cluster.time.runFor(HINT_AFTER_MS + HOPS_MS);
     for (const { from, to } of of('have').slice(4)) expect(first.find((hint) => hint.from === from)!.to).not.toBe(to);
   });
 });
@@ -95,49 +97,52 @@ describe('what was hinted at and has not come', () => {
   /** Node 1 gets nothing from 0, but is linked to 2 and 3, which do. */
   function swallowed() {
     const made = gossipCluster(4, { choices: ALONE });
-    made.cluster.linkAll();
-    made.swallow([0, 1]);
-    made.at(0).broadcast('hi');
-    made.run(HINT_AFTER_MS + HOPS_MS);
+    const { cluster } = made;
+    cluster.linkAll();
+    blackhole(cluster, [0, 1]);
+    at(cluster, 0).broadcast('hi');
+    cluster.time.runFor(HINT_AFTER_MS + HOPS_MS);
     return made;
   }
 
   test('is asked for after a while, of one of those who hinted, and then comes eagerly over that link', () => {
-    const { at, run, of, delivered, annotations } = swallowed();
+    const { cluster, of, delivered } = swallowed();
     expect(delivered[1]).toEqual([]);
-    run(GRAFT_AFTER_MS + HOPS_MS);
+    cluster.time.runFor(GRAFT_AFTER_MS + HOPS_MS);
     expect(delivered[1]).toMatchObject([{ payload: 'hi', arrival: 'graft', hops: 2 }]);
     expect(of('graft')).toHaveLength(1);
-    expect(annotations('graft')).toMatchObject([{ node: 1, detail: { origins: 1, runs: 1 } }]);
-    at(0).broadcast('again');
-    run(HOPS_MS);
+    expect(annotationsOf(cluster, 'graft')).toMatchObject([
+      { node: idOf(cluster, 1), detail: { origins: 1, runs: 1 } },
+    ]);
+    at(cluster, 0).broadcast('again');
+    cluster.time.runFor(HOPS_MS);
     expect(delivered[1]!.map(({ arrival }) => arrival)).toEqual(['graft', 'eager']);
   });
 
   test('is asked of the next who hinted, if the first is silent', () => {
-    const { run, of, swallow, delivered } = swallowed();
+    const { cluster, of, delivered } = swallowed();
     const first = of('have').find(({ to }) => to === 1)!.from;
-    swallow([0, 1], [first, 1]);
-    run(GRAFT_AFTER_MS + HOPS_MS);
+    blackhole(cluster, [0, 1], [first, 1]);
+    cluster.time.runFor(GRAFT_AFTER_MS + HOPS_MS);
     expect([of('graft').length, delivered[1]]).toEqual([1, []]);
-    run(2 * GRAFT_AFTER_MS);
+    cluster.time.runFor(2 * GRAFT_AFTER_MS);
     expect(of('graft')).toHaveLength(1);
-    run(NEXT_GRAFT_AFTER_MS);
+    cluster.time.runFor(NEXT_GRAFT_AFTER_MS);
     expect(of('graft')).toHaveLength(2);
     expect(delivered[1]).toMatchObject([{ arrival: 'graft' }]);
   });
 });
 
 test('when a link closes that brought the news, others take its place at once; a new one is eager', () => {
-  const { say, cluster, run, link, ways, delivered, annotations } = ring();
+  const { cluster, say, ways, delivered } = ring();
   say(0, 'first');
   say(0, 'second');
   cluster.unlink(1, 2);
-  run(HOPS_MS);
-  expect(annotations('graft')).toMatchObject([{ node: 2, detail: { origins: 1, runs: 0 } }]);
+  cluster.time.runFor(HOPS_MS);
+  expect(annotationsOf(cluster, 'graft')).toMatchObject([{ node: idOf(cluster, 2), detail: { origins: 1, runs: 0 } }]);
   say(0, 'third');
   expect(ways('tell')).toEqual(['0>1', '0>3', '3>2']);
-  link([0, 2]);
+  link(cluster, [0, 2]);
   say(0, 'fourth');
   expect(delivered[2]!.map(({ arrival, hops }) => `${arrival} ${hops}`)).toEqual([
     'eager 2',
@@ -158,18 +163,18 @@ const graphs = fc.record({
 test('TREE-9 a broadcast reaches every node once, over any connected graph', async () => {
   await fc.assert(
     fc.property(graphs, ({ nodes, parents, extra, origins, seed }) => {
-      const { at, link, run, delivered } = gossipCluster(nodes, {
+      const { cluster, delivered } = gossipCluster(nodes, {
         choices: ALONE,
         seed,
         delay: (from, to) => 1 + ((seed * (from * 8 + to + 7)) % 40),
       });
-      for (let child = 1; child < nodes; child++) link([child, parents[child - 1]! % child]);
-      for (const [a, b] of extra) if (a % nodes !== b % nodes) link([a % nodes, b % nodes]);
+      for (let child = 1; child < nodes; child++) link(cluster, [child, parents[child - 1]! % child]);
+      for (const [a, b] of extra) if (a % nodes !== b % nodes) link(cluster, [a % nodes, b % nodes]);
       const ids = origins.map((origin) => {
-        run(seed % 300);
-        return at(origin % nodes).broadcast(origin).id;
+        cluster.time.runFor(seed % 300);
+        return at(cluster, origin % nodes).broadcast(origin).id;
       });
-      run(LONG_MS / 4);
+      cluster.time.runFor(LONG_MS / 4);
       for (const mine of delivered) expect(mine.map(({ id }) => id).sort()).toEqual(ids.sort());
     }),
     { numRuns: tries(10, 200) },
@@ -177,21 +182,21 @@ test('TREE-9 a broadcast reaches every node once, over any connected graph', asy
 });
 
 test('when there is nothing to tell, nothing is sent', () => {
-  const { at, cluster, run, events } = gossipCluster(4, { choices: ALONE });
+  const { cluster } = gossipCluster(4, { choices: ALONE });
   cluster.linkAll();
-  at(0).broadcast('hi');
-  run(LONG_MS / 4);
-  const before = events.length;
-  run(LONG_MS / 4);
-  expect(events.length).toBe(before);
+  at(cluster, 0).broadcast('hi');
+  cluster.time.runFor(LONG_MS / 4);
+  const before = eventsOf(cluster).length;
+  cluster.time.runFor(LONG_MS / 4);
+  expect(eventsOf(cluster).length).toBe(before);
 });
 
 test('what a comparison has found is not told on: those who lack it compare too', () => {
-  const { at, run, link, of, payloads } = gossipCluster(4);
-  at(0).broadcast('before anybody was there');
-  run(LONG_MS / 4);
-  link([0, 1], [1, 2], [2, 3]);
-  run(LONG_MS / 4);
+  const { cluster, of, payloads } = gossipCluster(4);
+  at(cluster, 0).broadcast('before anybody was there');
+  cluster.time.runFor(LONG_MS / 4);
+  link(cluster, [0, 1], [1, 2], [2, 3]);
+  cluster.time.runFor(LONG_MS / 4);
   expect(payloads(3)).toEqual(['before anybody was there']);
   expect([of('tell').length, of('have').length, of('repair').length]).toEqual([0, 0, 3]);
 });

@@ -11,7 +11,7 @@ import {
 } from '#src/protocols/gossip/store.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
-import { makeBroadcast } from './gossip-cluster.ts';
+import { makeBroadcast } from '../../../../support/simulated/gossip-cluster.ts';
 
 const [self, a, b] = [testNodeId(0), testNodeId(1), testNodeId(2)];
 

@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest';
 import { majorityVerdictOn } from '#src/lesson/observer/beliefs.ts';
+import type { Node } from '#src/node/runtime/node.ts';
+import { addConsensus } from '#src/protocols/consensus.ts';
+import { membership } from '#src/protocols/membership/membership.ts';
 import { selfFencing } from '#src/protocols/membership/self-fencing.ts';
 import type { Verdict } from '#src/protocols/membership/peer.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
-import { votingClass } from '../../../../support/simulated/voting-class.ts';
+import { annotationsOf, step, tracedCluster } from '../../../../support/simulated/clusters.ts';
 
 /** A node, and four others that keep reporting what they think of it. */
 function judged() {
@@ -41,32 +44,30 @@ test('what it was accused of while it did not run counts from when it runs again
   expect([isDead(4, 1_500), isDead(4, 1_500)]).toEqual([false, true]);
 });
 
-test('FENCE-2 who hears all and is heard by none leads nothing, holds no lock and writes nothing, until it is heard', async () => {
-  const annotations: string[] = [];
-  const { cluster, pass } = votingClass(3, (event) => {
-    if (event.type === 'annotation') annotations.push(event.kind);
-  });
-  const [founder] = cluster.members;
-  void founder!.protocols.call((onEnd) => founder!.protocols.kv.put('x', 'first', onEnd));
-  await pass(5_000);
+test('FENCE-2 who hears all and is heard by none leads nothing, holds no lock and writes nothing, until it is heard', () => {
+  const overlay = { raftMembers: () => [], isPartial: false, contacts: () => [] };
+  const protocolsOf = (node: Node) => addConsensus(node, { membership: node.add(membership), overlay });
+  const cluster = tracedCluster({ nodes: 3, seed: 1, delay: () => 5, maxWriteMs: 1, protocols: protocolsOf });
+  step(cluster, 0, ({ elections, kv }) => elections.whenConfigured(() => kv.put('x', 'first', () => {})));
+  cluster.time.runFor(5_000);
   const { id, protocols } = cluster.members.find((each) => each.protocols.elections.state().role === 'leader')!;
   const held = () => protocols.lock.state('door').held;
   protocols.lock.acquire('door', { leaseMs: 60_000 }, () => {});
-  await pass(1_000);
+  cluster.time.runFor(1_000);
   expect(held()).toBe(1);
 
   cluster.setRules(cluster.members.flatMap(({ id: to }) => (to === id ? [] : [{ from: id, to, blackhole: true }])));
-  await pass(15_000);
-  expect(annotations).toContain('declared-dead');
+  cluster.time.runFor(15_000);
+  expect(annotationsOf(cluster, 'declared-dead')).not.toEqual([]);
   expect([protocols.elections.state().role === 'leader', held()]).toEqual([false, null]);
   const ends: unknown[] = [];
   const put = () => protocols.kv.put('x', 'late', (end) => ends.push(end));
   put();
-  await pass(100);
+  cluster.time.runFor(100);
   cluster.setRules([]);
-  await pass(5_000);
+  cluster.time.runFor(5_000);
   put();
-  await pass(5_000);
+  cluster.time.runFor(5_000);
   expect(ends).toMatchObject([{ ok: false, reason: 'declared-dead' }, { ok: true }]);
 });
 

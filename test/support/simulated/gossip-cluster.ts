@@ -2,12 +2,12 @@ import { gossip, type Delivery, type Gossip, type GossipOptions } from '#src/pro
 import type { GossipMessage, GossipMessageOf, WireBroadcast } from '#src/protocols/gossip/messages.ts';
 import { signedTextOf } from '#src/protocols/gossip/store.ts';
 import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
-import { Cluster } from '#src/simulator/cluster.ts';
+import type { Cluster } from '#src/simulator/cluster.ts';
 import { ROOM } from '#src/simulator/machine.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
-import type { TraceEvent } from '#src/node/trace/event.ts';
-import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import { testNodeId } from '../../../../support/node-ids.ts';
+import type { Milliseconds } from '#src/node/vocabulary.ts';
+import { testNodeId } from '../node-ids.ts';
+import { indexOf, tracedCluster } from './clusters.ts';
 
 /** Far more events than any of these tests needs, so that a storm fails instead of hanging. */
 const STORM = 200_000;
@@ -34,17 +34,17 @@ interface Options {
   readonly delay?: (from: number, to: number) => Milliseconds;
 }
 
-/** A cluster that gossips, with each node's deliveries, all messages that arrived, and all events. */
+/** A cluster that gossips and has no links yet, with each node's deliveries, and all messages that arrived. */
 export function gossipCluster(nodes: number, { choices, seed = 1, delay }: Options = {}) {
-  const events: TraceEvent[] = [];
   const arrived: Arrived[] = [];
   /** By node, for its current incarnation. */
   const delivered: Delivery[][] = [];
-  const index = (id: NodeId) => cluster.members.findIndex((member) => member.id === id);
-  const cluster: Cluster<Gossip> = new Cluster<Gossip>({
+  let eventCount = 0;
+  const cluster: Cluster<Gossip> = tracedCluster({
     nodes,
     seed,
-    ...(delay && { delay: (from, to) => delay(index(from), index(to)) }),
+    links: [],
+    ...(delay && { delay: (from, to) => delay(indexOf(cluster, from), indexOf(cluster, to)) }),
     protocols: (node, _incarnation, self) => {
       const mine: Delivery[] = [];
       delivered[self] = mine;
@@ -54,7 +54,7 @@ export function gossipCluster(nodes: number, { choices, seed = 1, delay }: Optio
           const made = gossip.create(host);
           const receive = made.receive.bind(made);
           made.receive = (from, message) => {
-            arrived.push({ from: index(from), to: self, at: cluster.time.now(), message });
+            arrived.push({ from: indexOf(cluster, from), to: self, at: cluster.time.now(), message });
             receive(from, message);
           };
           return made;
@@ -64,30 +64,15 @@ export function gossipCluster(nodes: number, { choices, seed = 1, delay }: Optio
       protocol.setOptions({ ...DEFAULT_OPTIONS, ...choices });
       return protocol;
     },
-    trace: (event) => {
-      events.push(event);
-      if (events.length > STORM) throw new Error('a broadcast storm');
+    trace: () => {
+      if (++eventCount > STORM) throw new Error('a broadcast storm');
     },
   });
-  const id = (node: number): NodeId => cluster.members[node]!.id;
-  const at = (node: number): Gossip => cluster.members[node]!.protocols;
-  const run = (ms: Milliseconds) => cluster.time.runFor(ms);
-  const link = (...links: (readonly [number, number])[]) => {
-    for (const [a, b] of links) cluster.link(a, b);
-    run(0);
-  };
-  /** Drops everything that's sent in these directions. */
-  const swallow = (...ways: (readonly [from: number, to: number])[]) =>
-    cluster.setRules(ways.map(([from, to]) => ({ from: id(from), to: id(to), blackhole: true })));
-  const annotations = (kind: string) =>
-    events.flatMap((event) =>
-      event.type === 'annotation' && event.kind === kind ? [{ node: index(event.node), detail: event.detail }] : [],
-    );
   /** The messages of this type that arrived. */
   const of = <Type extends GossipMessage['type']>(type: Type) =>
     arrived.filter(({ message }) => message.type === type) as Arrived<GossipMessageOf<Type>>[];
   const payloads = (node: number) => delivered[node]!.map(({ payload }) => payload);
-  return { cluster, events, arrived, delivered, id, at, run, link, swallow, annotations, of, payloads };
+  return { cluster, arrived, delivered, of, payloads };
 }
 
 /** A node that's nobody's neighbour. */
