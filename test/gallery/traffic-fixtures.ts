@@ -14,7 +14,7 @@ export interface TrafficFixture {
 /** Some talk, during which one link becomes slow. */
 function slowLink(live: boolean): TrafficFixture {
   const lesson = new Lesson({ nodes: 8, seed: 'traffic', saidPerSecond: 3, degree: 6 });
-  const [a, b] = lesson.members;
+  const [a, b] = lesson.cluster.members;
   lesson.talk(25_000);
   lesson.order('teacher slows a link', [{ from: a!.id, to: b!.id, latencyMs: 300, jitterMs: 60 }]);
   const trace = lesson.talk(20_000).trace();

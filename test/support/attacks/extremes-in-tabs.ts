@@ -10,7 +10,7 @@ import { encodeEventBatch } from '#src/node/wire/event-batch.ts';
 import { decodeBody, decodeFrame, encodeBody } from '#src/node/wire/frame.ts';
 import { LABEL_BYTES, MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';
 import { linkMessageSchema, MAX_LINK_MESSAGE_BYTES } from '#src/node/wire/link-messages.ts';
-import { AttackedClass } from './attacked-class.ts';
+import { attackedCluster, liarsOf } from './attacked-cluster.ts';
 import { extremesOf, Overheard } from './extremes.ts';
 import { newOverheard } from './liar.ts';
 import type { Student } from '../tabs/classroom.ts';
@@ -20,7 +20,7 @@ import type { AttackedTabs } from './attacked-tabs.ts';
 import { ROOM, startingWith } from '../tabs/controls.ts';
 import { showNetwork } from '../tabs/press.ts';
 
-/** The hostile tab sends every extreme message over real links. `attacked-class.ts` does the same in the simulator. */
+/** The hostile tab sends every extreme message over real links. `attacked-cluster.ts` does the same in the simulator. */
 
 /** Far fewer than close a link as a flood. */
 const AT_ONCE = 100;
@@ -64,7 +64,7 @@ export async function letHostileLead({ hostile, victims }: AttackedTabs): Promis
 
 export async function sendExtremeMessages(tabs: AttackedTabs): Promise<void> {
   const { hostile, ids } = tabs;
-  for (const { name, version, schema } of new AttackedClass('a follower').liars.map(({ definition }) => definition)) {
+  for (const { name, version, schema } of liarsOf(attackedCluster('a follower')).map(({ definition }) => definition)) {
     const overheard = await overheardIn(tabs, name);
     const messages = extremesOf(schema, [...ids, hostile.id])
       .map((extreme) => extreme.build(overheard))

@@ -1,6 +1,17 @@
 import { expect, test } from 'vitest';
 import { sample } from '../sample.ts';
-import { AttackedClass, POSITIONS, type Position } from './attacked-class.ts';
+import {
+  attack,
+  attackedCluster,
+  extremesFor,
+  liarsOf,
+  playsLab,
+  POSITIONS,
+  type Position,
+  problemsOf,
+  reloadLeader,
+  removeHostile,
+} from './attacked-cluster.ts';
 import type { Extreme } from './extremes.ts';
 
 interface Campaign {
@@ -12,29 +23,27 @@ interface Campaign {
 
 /** Adds tests for every protocol of a tab, and the groups of its extreme messages. */
 export function testRecovery({ groupOf, victims }: Campaign): void {
-  const { liars, ids } = new AttackedClass('a follower');
-  for (const liar of liars) {
-    const protocol = liar.definition.name;
+  const example = attackedCluster('a follower');
+  for (const [nth, exampleLiar] of liarsOf(example).entries()) {
+    const protocol = exampleLiar.definition.name;
     // Only the store treats its nodes differently.
     const positions: readonly Position[] = protocol === 'election' ? POSITIONS : ['a follower'];
-    const typeByGroup = new Map(liar.extremes(ids).map((extreme) => [groupOf(extreme), extreme.type]));
+    const typeByGroup = new Map(extremesFor(example, exampleLiar).map((extreme) => [groupOf(extreme), extreme.type]));
     const cases = [...typeByGroup.keys()].flatMap((group) => positions.map((position) => [group, position] as const));
 
     test.for(sample(cases, ([group, position]) => [typeByGroup.get(group)!, position]))(
       `a class recovers from ${protocol} (%s), sent by a node that is %s`,
       ([group, position]) => {
-        const room = new AttackedClass(position);
-        const extremes = room
-          .liar(protocol)
-          .extremes(room.ids)
-          .filter((extreme) => groupOf(extreme) === group);
-        room.attack(protocol, extremes, victims);
-        expect(room.liar(protocol).sent, 'lies that fitted the schema').toBeGreaterThan(0);
-        room.removeHostile();
-        expect(room.problems(), 'after the removal').toEqual([]);
-        room.reloadLeader();
-        expect(room.problems(), 'after the leader has reloaded').toEqual([]);
-        expect(room.playsLab(), 'a lab comes to its result').toBe(true);
+        const cluster = attackedCluster(position);
+        const liar = liarsOf(cluster)[nth]!;
+        const extremes = extremesFor(cluster, liar).filter((extreme) => groupOf(extreme) === group);
+        attack(cluster, liar, extremes, victims);
+        expect(liar.sent, 'lies that fitted the schema').toBeGreaterThan(0);
+        removeHostile(cluster);
+        expect(problemsOf(cluster), 'after the removal').toEqual([]);
+        reloadLeader(cluster);
+        expect(problemsOf(cluster), 'after the leader has reloaded').toEqual([]);
+        expect(playsLab(cluster), 'a lab comes to its result').toBe(true);
       },
     );
   }

@@ -1,5 +1,5 @@
 import { flood, type Flood } from '../simulated/flood.ts';
-import type { LinkRule } from '#src/node/network/link-rule.ts';
+import { type LinkRule, partition } from '#src/node/network/link-rule.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { timeSync } from '#src/protocols/timesync/time-sync.ts';
@@ -27,9 +27,9 @@ export interface LessonOptions {
   readonly background?: boolean;
 }
 
-/** A class in the simulator, whose trace pictures are drawn from. The same seed gives the same picture. */
+/** Broadcasts in a cluster, whose trace pictures are drawn from. The same seed gives the same picture. */
 export class Lesson {
-  private readonly cluster: Cluster<Flood>;
+  readonly cluster: Cluster<Flood>;
   private readonly events: TraceEvent[] = [];
   private readonly chance: Random;
   private readonly options: LessonOptions;
@@ -56,10 +56,6 @@ export class Lesson {
       for (let a = Math.max(0, b - Math.ceil(degree / 2)); a < b; a++) this.cluster.link(a, b);
   }
 
-  get members(): Cluster<Flood>['members'] {
-    return this.cluster.members;
-  }
-
   /** Lets time pass while nodes broadcast. */
   talk(ms: Milliseconds): this {
     const { time, members } = this.cluster;
@@ -75,17 +71,11 @@ export class Lesson {
     return this;
   }
 
-  /** Lets time pass without broadcasts. */
-  wait(ms: Milliseconds): this {
-    this.cluster.time.runFor(ms);
-    return this;
-  }
-
   /** Applies link rules and tells all nodes, as a teacher does. */
   order(title: string, rules: readonly LinkRule[]): this {
     this.version += 1;
     this.cluster.setRules(rules);
-    for (const { node, id, isRunning } of this.members) {
+    for (const { node, id, isRunning } of this.cluster.members) {
       const links = rules
         .filter(({ from }) => from === id)
         .map(({ from: _, to, ...rule }) => ({ to, rule }) as ActiveFaults['links'][number]);
@@ -94,13 +84,8 @@ export class Lesson {
     return this;
   }
 
-  restart(index: number): this {
-    this.cluster.restart(index, true);
-    return this;
-  }
-
   trace(): LessonTrace {
-    return { events: this.events, nodes: this.members.map(({ id }) => id) };
+    return { events: this.events, nodes: this.cluster.members.map(({ id }) => id) };
   }
 }
 
@@ -115,42 +100,33 @@ export function onThatDay(event: TraceEvent): TraceEvent {
  */
 export function splitLesson(): LessonTrace {
   const lesson = new Lesson({ nodes: 8, seed: 'split', saidPerSecond: 3, degree: 6 });
-  const { members } = lesson;
+  const { members } = lesson.cluster;
+  const ids = members.map(({ id }) => id);
   const flaky: LinkRule[] = [
-    { from: members[0]!.id, to: members[1]!.id, duplicate: 0.6 },
-    { from: members[2]!.id, to: members[3]!.id, loss: 0.5 },
+    { from: ids[0]!, to: ids[1]!, duplicate: 0.6 },
+    { from: ids[2]!, to: ids[3]!, loss: 0.5 },
   ];
   lesson.talk(2_000).order('teacher makes 2 links flaky', flaky).talk(2_500);
   members[4]!.pause();
   lesson
     .talk(1_200)
-    .order('teacher splits 5 | 3', [...flaky, ...between(lesson, 5)])
+    .order('teacher splits 5 | 3', [...flaky, ...partition([ids.slice(0, 5), ids.slice(5)], 'blackhole')])
     .talk(900);
   members[4]!.resume();
   lesson.talk(700);
   members[6]!.crash();
   members[5]!.wallClock.setOffset(5_000);
-  lesson.talk(1_500).restart(6).talk(1_200);
+  lesson.talk(1_500);
+  lesson.cluster.restart(6, true);
+  lesson.talk(1_200);
   return lesson.order('teacher heals all', []).talk(1_500).trace();
-}
-
-/** Black holes between the first nodes and the others, in both directions. */
-function between(lesson: Lesson, first: number): LinkRule[] {
-  const ids = lesson.members.map(({ id }) => id);
-  const pairs = ids.slice(0, first).flatMap((a) => ids.slice(first).map((b) => [a, b] as const));
-  return pairs.flatMap(([a, b]) => [
-    { from: a, to: b, blackhole: true },
-    { from: b, to: a, blackhole: true },
-  ]);
 }
 
 /** Two spells of talk with silence between them: no protocol here sends by itself. */
 export function quietLesson(): LessonTrace {
-  return new Lesson({ nodes: 4, seed: 'quiet', saidPerSecond: 4, background: false })
-    .talk(2_000)
-    .wait(31_000)
-    .talk(2_000)
-    .trace();
+  const lesson = new Lesson({ nodes: 4, seed: 'quiet', saidPerSecond: 4, background: false }).talk(2_000);
+  lesson.cluster.time.runFor(31_000);
+  return lesson.talk(2_000).trace();
 }
 
 /** A full class at its busiest. */

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
-import { assignmentOf, newRound, type Round, RoundState } from '#src/lesson/lab-kit/round.ts';
-import { Cluster } from '#src/simulator/cluster.ts';
+import { assignmentOf, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
+import type { Cluster } from '#src/simulator/cluster.ts';
 import type { Json } from '#src/node/vocabulary.ts';
 import { courseLab } from '../../../../support/simulated/course-lab.ts';
+import { at, eventsOf, idOf, idsOf, step, tracedCluster } from '../../../../support/simulated/clusters.ts';
 
 const lab = await courseLab('all-or-nothing');
 
@@ -14,113 +15,97 @@ const [COORDINATOR, ADA, BEN] = [0, 1, 2];
 const EXCHANGE_MS = 1_000;
 const EVERYBODY_TOLD_MS = 10_000;
 
+const roundOf = (cluster: Cluster<LabNode>) =>
+  newRound(lab, 1, { ...defaultSettings(lab), mayVoteNo: true }, [idsOf(cluster)], () => 0);
+
+/** Tells every node its part, as after the round's start or a reload. */
+function announce(cluster: Cluster<LabNode>): Cluster<LabNode> {
+  for (const { id, node, protocols } of cluster.members)
+    node.dispatch(() => protocols.assign(assignmentOf(roundOf(cluster), id)));
+  cluster.time.runFor(EXCHANGE_MS);
+  return cluster;
+}
+
 /** A coordinator and two participants, whose students decide when the test says so. */
-class Transaction {
-  readonly #round: Round;
-  readonly #roundState: RoundState;
-  readonly #cluster: Cluster<LabNode>;
+const transaction = () =>
+  announce(
+    tracedCluster({ nodes: 3, seed: 1, maxWriteMs: 20, protocols: (node) => node.add(protocolDefinitionOf(lab)) }),
+  );
 
-  constructor() {
-    this.#cluster = new Cluster<LabNode>({
-      nodes: 3,
-      seed: 1,
-      maxWriteMs: 20,
-      protocols: (node) => node.add(protocolDefinitionOf(lab)),
-      trace: (event) => this.#roundState?.add(event),
-    });
-    const ids = this.#cluster.members.map(({ id }) => id);
-    this.#round = newRound(lab, 1, { ...defaultSettings(lab), mayVoteNo: true }, [ids], () => 0);
-    this.#roundState = new RoundState(lab, this.#round);
-    this.#cluster.linkAll();
-    this.#announce();
-  }
+/** Presses a button, if that student's page offers it. */
+function press(cluster: Cluster<LabNode>, index: number, question: string, choice: Json): void {
+  step(cluster, index, (labNode) => labNode.choose(question, choice));
+  cluster.time.runFor(EXCHANGE_MS);
+}
 
-  /** Presses a button, if that student's page offers it. */
-  press(index: number, question: string, choice: Json): void {
-    const { node, protocols } = this.#cluster.members[index]!;
-    node.dispatch(() => protocols.choose(question, choice));
-    this.#cluster.time.runFor(EXCHANGE_MS);
-  }
+function reloadCoordinator(cluster: Cluster<LabNode>): void {
+  cluster.members[COORDINATOR]!.crash();
+  cluster.restart(COORDINATOR, true);
+  announce(cluster);
+}
 
-  reload(index: number): void {
-    this.#cluster.members[index]!.crash();
-    this.#cluster.restart(index, true);
-    this.#announce();
-  }
+const movesOf = (cluster: Cluster<LabNode>, index: number) =>
+  at(cluster, index)
+    .pendingChoices()
+    .filter(({ question }) => question !== 'opinion');
 
-  #movesOf(index: number) {
-    return this.#cluster.members[index]!.protocols.pendingChoices().filter(({ question }) => question !== 'opinion');
-  }
+const buttonsOf = (cluster: Cluster<LabNode>, index: number) => movesOf(cluster, index).map(({ question }) => question);
 
-  buttonsOf(index: number): string[] {
-    return this.#movesOf(index).map(({ question }) => question);
-  }
-
-  timeLeftOf(index: number): (number | null)[] {
-    return this.#movesOf(index).map(({ remainingMs }) => remainingMs);
-  }
-
-  whoPays(): { ada: unknown; ben: unknown } {
-    this.#cluster.time.runFor(EVERYBODY_TOLD_MS);
-    const pays = (index: number) =>
-      this.#roundState.playerView(this.#cluster.members[index]!.id)!.reported['didCommit'];
-    return { ada: pays(ADA), ben: pays(BEN) };
-  }
-
-  #announce(): void {
-    for (const { id, node, protocols } of this.#cluster.members)
-      node.dispatch(() => protocols.assign(assignmentOf(this.#round, id)));
-    this.#cluster.time.runFor(EXCHANGE_MS);
-  }
+function whoPays(cluster: Cluster<LabNode>): { ada: unknown; ben: unknown } {
+  cluster.time.runFor(EVERYBODY_TOLD_MS);
+  const state = new RoundState(lab, roundOf(cluster));
+  for (const event of eventsOf(cluster)) state.add(event);
+  const pays = (index: number) => state.playerView(idOf(cluster, index))!.reported['didCommit'];
+  return { ada: pays(ADA), ben: pays(BEN) };
 }
 
 test.each([1, 2])('a coordinator that has answered ‘abort’ never commits, after %i reloads', (reloads) => {
-  const transaction = new Transaction();
-  transaction.press(COORDINATOR, 'begin', true);
-  transaction.press(ADA, 'vote', true);
-  for (let reload = 0; reload < reloads; reload++) transaction.reload(COORDINATOR);
-  const offered = transaction.buttonsOf(COORDINATOR);
-  transaction.press(COORDINATOR, 'begin', true);
-  while (transaction.buttonsOf(BEN).includes('vote')) transaction.press(BEN, 'vote', true);
-  expect(transaction.whoPays()).toEqual({ ada: false, ben: false });
+  const cluster = transaction();
+  press(cluster, COORDINATOR, 'begin', true);
+  press(cluster, ADA, 'vote', true);
+  for (let reload = 0; reload < reloads; reload++) reloadCoordinator(cluster);
+  const offered = buttonsOf(cluster, COORDINATOR);
+  press(cluster, COORDINATOR, 'begin', true);
+  while (buttonsOf(cluster, BEN).includes('vote')) press(cluster, BEN, 'vote', true);
+  expect(whoPays(cluster)).toEqual({ ada: false, ben: false });
   expect(offered).toEqual([]);
 });
 
 test('a coordinator that has committed doesn’t offer a second vote after a reload', () => {
-  const transaction = new Transaction();
-  transaction.press(COORDINATOR, 'begin', true);
-  transaction.press(ADA, 'vote', true);
-  transaction.press(BEN, 'vote', true);
-  transaction.reload(COORDINATOR);
-  expect(transaction.buttonsOf(COORDINATOR)).toEqual([]);
-  expect(transaction.whoPays()).toEqual({ ada: true, ben: true });
+  const cluster = transaction();
+  press(cluster, COORDINATOR, 'begin', true);
+  press(cluster, ADA, 'vote', true);
+  press(cluster, BEN, 'vote', true);
+  reloadCoordinator(cluster);
+  expect(buttonsOf(cluster, COORDINATOR)).toEqual([]);
+  expect(whoPays(cluster)).toEqual({ ada: true, ben: true });
 });
 
 test('a coordinator that reloads before anybody has voted can ask again, and everybody pays', () => {
-  const transaction = new Transaction();
-  transaction.press(COORDINATOR, 'begin', true);
-  transaction.reload(COORDINATOR);
-  transaction.press(COORDINATOR, 'begin', true);
-  for (const participant of [ADA, BEN]) transaction.press(participant, 'vote', true);
-  expect(transaction.whoPays()).toEqual({ ada: true, ben: true });
+  const cluster = transaction();
+  press(cluster, COORDINATOR, 'begin', true);
+  reloadCoordinator(cluster);
+  press(cluster, COORDINATOR, 'begin', true);
+  for (const participant of [ADA, BEN]) press(cluster, participant, 'vote', true);
+  expect(whoPays(cluster)).toEqual({ ada: true, ben: true });
 });
 
 test('a participant that is asked again while it thinks has only one vote', () => {
-  const transaction = new Transaction();
-  transaction.press(COORDINATOR, 'begin', true);
-  transaction.reload(COORDINATOR);
-  transaction.press(COORDINATOR, 'begin', true);
-  const offered = transaction.buttonsOf(ADA);
-  transaction.press(ADA, 'vote', false);
-  transaction.press(ADA, 'vote', true);
-  transaction.press(BEN, 'vote', true);
-  expect(transaction.whoPays()).toEqual({ ada: false, ben: false });
+  const cluster = transaction();
+  press(cluster, COORDINATOR, 'begin', true);
+  reloadCoordinator(cluster);
+  press(cluster, COORDINATOR, 'begin', true);
+  const offered = buttonsOf(cluster, ADA);
+  press(cluster, ADA, 'vote', false);
+  press(cluster, ADA, 'vote', true);
+  press(cluster, BEN, 'vote', true);
+  expect(whoPays(cluster)).toEqual({ ada: false, ben: false });
   expect(offered).toEqual(['vote']);
 });
 
 test('LEAD-14 a vote that everybody gives at once has no countdown', () => {
-  const transaction = new Transaction();
-  transaction.press(COORDINATOR, 'begin', true);
-  transaction.press(ADA, 'vote', true);
-  expect(transaction.timeLeftOf(BEN)).toEqual([null]);
+  const cluster = transaction();
+  press(cluster, COORDINATOR, 'begin', true);
+  press(cluster, ADA, 'vote', true);
+  expect(movesOf(cluster, BEN).map(({ remainingMs }) => remainingMs)).toEqual([null]);
 });

@@ -37,8 +37,10 @@ describe('coming', () => {
 
   test('the ends of a line of 30 nodes never suspect each other', () => {
     const cluster = settledCluster(30, line(30));
-    cluster.time.runFor(120_000);
-    expect([viewOf(cluster, 0, 29)?.state, viewOf(cluster, 29, 0)?.state]).toEqual(['alive', 'alive']);
+    for (const ms of [30_000, 90_000]) {
+      cluster.time.runFor(ms);
+      expect([stateOf(cluster, 0, 29), stateOf(cluster, 29, 0)]).toEqual(['alive', 'alive']);
+    }
     expect([...accusationsOf(cluster, 0), ...accusationsOf(cluster, 29)]).toEqual([]);
   });
 
@@ -166,14 +168,6 @@ describe('views meet', () => {
     expect(stateOf(cluster, 0, 2)).toBe('alive');
     protocols.receive = receive;
     runUntil(cluster, () => stateOf(cluster, 0, 2) === 'left', 2 * CHECKSUM_EVERY_MS);
-  });
-
-  test('who lives at the other end of a long line is never suspected for that', () => {
-    const nodes = tries(12, 30);
-    const cluster = settledCluster(nodes, line(nodes));
-    cluster.time.runFor(nodes * 2_500);
-    expect([stateOf(cluster, 0, nodes - 1), stateOf(cluster, nodes - 1, 0)]).toEqual(['alive', 'alive']);
-    expect([0, nodes - 1].flatMap((by) => accusationsOf(cluster, by))).toEqual([]);
   });
 });
 
