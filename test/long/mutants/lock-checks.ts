@@ -1,5 +1,3 @@
-import type { LockNode } from '#src/simulator/scenarios/lock.ts';
-import type { Cluster } from '#src/simulator/cluster.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { Check } from './checks.ts';
 
@@ -14,10 +12,10 @@ const SETTLED_MS: Milliseconds = 8_000;
 export const setBackAndCutOff: Check = {
   name: 'a holder whose clock is set back, and that is cut off',
   async finds(faults) {
-    const { Cluster: Made } = await import('#src/simulator/cluster.ts');
+    const { indexOf, split, tracedCluster } = await import('../../support/simulated/clusters.ts');
     const { lockScenario } = await import('#src/simulator/scenarios/lock.ts');
     const { Random } = await import('#src/node/runtime/random.ts');
-    const cluster: Cluster<LockNode> = new Made<LockNode>({
+    const cluster = tracedCluster({
       nodes: 3,
       seed: 1,
       protocols: (node, incarnation, index, links) =>
@@ -25,7 +23,6 @@ export const setBackAndCutOff: Check = {
       delay: () => 5,
       maxWriteMs: 5,
     });
-    cluster.linkAll();
     const [founder] = cluster.members;
     founder!.node.step(() => founder!.protocols.elections.foundConfiguration());
     cluster.time.runFor(SETTLED_MS);
@@ -38,12 +35,7 @@ export const setBackAndCutOff: Check = {
     if (faults) {
       holder.wallClock.jump(-3_600_000);
       cluster.time.runFor(LEASE_MS);
-      cluster.setRules(
-        cluster.members.flatMap(({ id }) => [
-          { from: id, to: holder.id, blackhole: true },
-          { from: holder.id, to: id, blackhole: true },
-        ]),
-      );
+      split(cluster, [indexOf(cluster, holder.id)]);
     }
     cluster.time.runFor(SETTLED_MS / 2);
     const believe = cluster.members.filter(({ protocols }) => protocols.lock.state('door').held !== null);

@@ -28,6 +28,13 @@ export function storeCluster({ founded = true, ...options }: OrderedOptions<Stor
 export const leaderOf = (cluster: StoreCluster) =>
   runningOf(cluster).find((index) => at(cluster, index).elections.state().role === 'leader') ?? null;
 
+/** Tells every running node that the teacher has removed the crashed ones, as the server does. */
+export function announceRemoval(cluster: StoreCluster): void {
+  const running = cluster.members.filter(({ isRunning }) => isRunning);
+  for (const { id, node, protocols } of running)
+    node.step(() => protocols.elections.afterRemoval(running.flatMap((other) => (other.id === id ? [] : other.id))));
+}
+
 /** Starts a call, and returns all outcomes that are ever reported for it. There must be exactly one. */
 export function ask(cluster: StoreCluster, index: number, act: (kv: Kv, onEnd: (end: KvOutcome) => void) => void) {
   const ends: KvOutcome[] = [];

@@ -1,23 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { membership } from '#src/protocols/membership/membership.ts';
-import { Cluster } from '#src/simulator/cluster.ts';
 import { drawFaults, type TimedFault, type FaultKind } from '#src/simulator/fault.ts';
 import { Nemesis } from '#src/simulator/nemesis.ts';
 import { Random } from '#src/node/runtime/random.ts';
-import type { TraceEvent } from '#src/node/trace/event.ts';
+import { eventsOf, tracedCluster } from '../../../support/simulated/clusters.ts';
 
 function haunted(...faults: TimedFault[]) {
-  const events: TraceEvent[] = [];
-  const cluster = new Cluster({
-    nodes: 3,
-    seed: 1,
-    maxWriteMs: 10,
-    protocols: (node) => node.add(membership),
-    trace: (event) => events.push(event),
-  });
-  cluster.linkAll();
+  const cluster = tracedCluster({ nodes: 3, seed: 1, maxWriteMs: 10, protocols: (node) => node.add(membership) });
   const nemesis = new Nemesis(cluster, faults);
-  const of = (index: number) => events.filter(({ node }) => node === cluster.members[index]!.id);
+  const of = (index: number) => eventsOf(cluster, index);
   return { cluster, nemesis, of, types: (index: number) => of(index).map(({ type }) => type) };
 }
 

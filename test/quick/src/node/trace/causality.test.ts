@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_CLOCK_ENTRIES, type CausalOrder } from '#src/node/clocks/vector-clock.ts';
-import { Cluster } from '#src/simulator/cluster.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { Causality } from '#src/node/trace/causality.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -11,6 +10,7 @@ import { testNodeId } from '../../../../support/node-ids.ts';
 import { randomExecution } from '../../../../support/simulated/random-execution.ts';
 import { tries } from '../../../../support/tries.ts';
 import type { TrueOrder } from '../../../../support/traces/true-order.ts';
+import { eventsOf, line, tracedCluster } from '../../../../support/simulated/clusters.ts';
 
 function indexOf(...events: TraceEvent[]): Causality {
   const index = new Causality();
@@ -112,16 +112,9 @@ describe('by hand', () => {
 });
 
 test('in a lecture, a chain of messages shows the order although no clock holds all of it', () => {
-  const events: TraceEvent[] = [];
   const nodes = MAX_CLOCK_ENTRIES + 5;
-  const cluster = new Cluster({
-    nodes,
-    seed: 1,
-    protocols: (node) => node.add(flood),
-    trace: (one) => events.push(one),
-  });
-  for (let i = 1; i < nodes; i++) cluster.link(i - 1, i);
-  cluster.time.runFor(0);
+  const cluster = tracedCluster({ nodes, seed: 1, links: line(nodes), protocols: (node) => node.add(flood) });
+  const events = eventsOf(cluster);
   const [start, end] = [cluster.members[0]!, cluster.members.at(-1)!];
   start.node.step(() => start.protocols.broadcast(1));
   cluster.time.runFor(60_000);

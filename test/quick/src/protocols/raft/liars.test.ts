@@ -7,7 +7,14 @@ import { MAX_CARRIED_OVER, MAX_ENTRIES, memberName, type Configuration } from '#
 import { MAX_VALUE_DEPTH } from '#src/protocols/store/commands.ts';
 import type { Json } from '#src/node/vocabulary.ts';
 import { at, DELAY_MS, idOf, indexesOf, runningOf, split, step } from '../../../../support/simulated/clusters.ts';
-import { get, leaderOf, put, type StoreCluster, storeCluster } from '../../../../support/simulated/store-cluster.ts';
+import {
+  announceRemoval,
+  get,
+  leaderOf,
+  put,
+  type StoreCluster,
+  storeCluster,
+} from '../../../../support/simulated/store-cluster.ts';
 
 const DONE = { ok: true };
 const LIAR = 4;
@@ -40,12 +47,9 @@ function begin(cluster: StoreCluster, some: object): void {
 
 function removeLiar(cluster: StoreCluster): void {
   cluster.members[LIAR]!.crash();
-  for (const index of HONEST) {
-    cluster.unlink(LIAR, index);
-    cluster.time.runFor(0);
-    const others = HONEST.filter((other) => other !== index).map((other) => idOf(cluster, other));
-    step(cluster, index, ({ elections }) => elections.afterRemoval(others));
-  }
+  for (const index of HONEST) cluster.unlink(LIAR, index);
+  cluster.time.runFor(0);
+  announceRemoval(cluster);
 }
 
 function expectWorkingStore(cluster: StoreCluster, indexes = HONEST): void {
@@ -177,12 +181,7 @@ describe('CONFIG-12 after a removal, a class that can’t elect anybody founds a
     split(cluster, [0, 1], 'cut');
     cluster.members[LIAR]!.crash();
     const { lineage } = at(cluster, 0).elections.configuration!;
-    for (const index of runningOf(cluster)) {
-      const others = runningOf(cluster)
-        .filter((other) => other !== index)
-        .map((other) => idOf(cluster, other));
-      step(cluster, index, ({ elections }) => elections.afterRemoval(others));
-    }
+    announceRemoval(cluster);
     cluster.time.runFor(40_000);
     expect(runningOf(cluster).map((index) => at(cluster, index).elections.configuration!.lineage)).toEqual(
       Array(6).fill(lineage),

@@ -12,12 +12,18 @@ import {
   idsOf,
   indexOf,
   reload,
+  runningOf,
   sendsOf,
   split,
   step,
   tracedCluster,
 } from '../../../../support/simulated/clusters.ts';
-import { addStore, type Store, type StoreCluster } from '../../../../support/simulated/store-cluster.ts';
+import {
+  addStore,
+  announceRemoval,
+  type Store,
+  type StoreCluster,
+} from '../../../../support/simulated/store-cluster.ts';
 
 /**
  * Plays the scripts in `testdata/`, in the manner of etcd's. A script has commands, and the indented lines below each are
@@ -40,7 +46,6 @@ class Script {
   /** @returns what has happened */
   run(command: string, [first = '', ...rest]: readonly string[]): string[] {
     const { cluster } = this;
-
     const indexes = [first, ...rest].map((name) => this.indexes[NAMES.indexOf(name)]!);
     const index = indexes[0]!;
     const [key = '', value = ''] = rest;
@@ -71,10 +76,7 @@ class Script {
       'slow-motion': () => this.choose({ electionSlowness: Number(first) }),
       remove: () => {
         for (const each of indexes) cluster.members[each]!.crash();
-        for (const each of this.running) {
-          const others = this.running.filter((other) => other !== each).map((other) => idOf(cluster, other));
-          step(cluster, each, ({ elections }) => elections.afterRemoval(others));
-        }
+        announceRemoval(cluster);
       },
     };
     if (!Object.hasOwn(commands, command)) throw new Error(`There is no command ‘${command}’.`);
@@ -82,14 +84,11 @@ class Script {
     return command === 'wait' ? this.news() : [];
   }
 
-  private get running(): number[] {
-    return this.indexes.filter((index) => this.cluster.members[index]!.isRunning);
-  }
-
   /** As the teacher does. */
   private choose(some: Partial<ProtocolOptions>): void {
     this.choices = { ...this.choices, ...some };
-    for (const index of this.running) step(this.cluster, index, ({ elections }) => elections.setOptions(this.choices));
+    for (const index of runningOf(this.cluster))
+      step(this.cluster, index, ({ elections }) => elections.setOptions(this.choices));
   }
 
   private news(): string[] {

@@ -8,10 +8,10 @@ import {
   timeSync,
   type TimeSync,
 } from '#src/protocols/timesync/time-sync.ts';
-import { Cluster } from '#src/simulator/cluster.ts';
-import type { TraceEvent } from '#src/node/trace/event.ts';
+import type { Cluster } from '#src/simulator/cluster.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { HOUR } from '../../../../support/simulated/true-time.ts';
+import { annotationsOf, indexOf, sendsOf, tracedCluster } from '../../../../support/simulated/clusters.ts';
 
 const MINUTE = 60_000;
 
@@ -24,13 +24,12 @@ const LONG_TEST_MS = 30_000;
  * @param delay of messages from the node with this index
  */
 function syncing(nodes: number, delay: (from: number) => Milliseconds = () => 5, seed = 'sync') {
-  const events: TraceEvent[] = [];
-  const cluster: Cluster<TimeSync> = new Cluster<TimeSync>({
+  const cluster: Cluster<TimeSync> = tracedCluster({
     nodes,
     seed,
-    delay: (sender) => delay(members.findIndex(({ id }) => id === sender)),
+    links: [],
+    delay: (sender) => delay(indexOf(cluster, sender)),
     protocols: (node) => node.add(timeSync),
-    trace: (event) => events.push(event),
   });
   const { time, members } = cluster;
   cluster.linkAll();
@@ -39,13 +38,9 @@ function syncing(nodes: number, delay: (from: number) => Milliseconds = () => 5,
   /** How far b's clock is really ahead of a's. */
   const truth = (a: number, b: number, clock: 'wallClock' | 'monotonic') =>
     members[b]![clock].now() - members[a]![clock].now();
-  const annotations = (kind: string) =>
-    events.flatMap((event) =>
-      event.type === 'annotation' && event.kind === kind ? [{ node: event.node, detail: event.detail }] : [],
-    );
+  const annotations = (kind: string) => annotationsOf(cluster, kind).map(({ node, detail }) => ({ node, detail }));
   /** Everything that the first node has sent. */
-  const asked = () =>
-    events.flatMap((event) => (event.type === 'send' && event.node === members[0]!.id ? [event] : []));
+  const asked = () => sendsOf(cluster, 0);
   return { cluster, time, members, view, truth, annotations, asked };
 }
 
