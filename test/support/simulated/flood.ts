@@ -30,10 +30,6 @@ export class Flood implements Protocol<Message> {
     if (!this.seen.has(message.id)) this.spread(message, from);
   }
 
-  inspect(): Json {
-    return this.seen.size;
-  }
-
   private spread(message: Message, cameFrom?: NodeId): void {
     this.seen.add(message.id);
     for (const id of this.host.neighbours()) if (id !== cameFrom) this.host.send(id, message);

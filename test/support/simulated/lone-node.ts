@@ -92,9 +92,6 @@ export class EchoProtocol implements Protocol<Echo> {
   heardFrom(from: NodeId): void {
     this.calls.push(['heard', from]);
   }
-  inspect() {
-    return this.calls.length;
-  }
 }
 
 export const echo: ProtocolDefinition<Echo, EchoProtocol> = {

@@ -543,6 +543,8 @@ async function lesson(seed: number) {
   const picture = () => pictureOf(boardNow().engineNames.map((name) => boardNow().engine(name)!));
   const pictures = (await fc.sample(anyAction(), { numRuns: 40, seed })).map((action, n) => {
     if (n === 15) split(cluster, [0], 'cut');
+    // Others' edits are stored a moment after they have arrived. A reload before that would fetch them in another order.
+    if (n === 19) cluster.time.runFor(2_000);
     if (n === 20) reload(cluster, 0);
     if (n === 30) cluster.setRules([]);
     write(cluster, random.below(3), action);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
+import { FOLLOW_ANYBODY_AFTER_MS } from '#src/protocols/raft/catch-up.ts';
 import { withHash } from '#src/protocols/raft/configuration.ts';
 import { RECONFIGURE_AT_LENGTH } from '#src/protocols/raft/member.ts';
 import type { Configuration } from '#src/protocols/raft/messages.ts';
@@ -67,22 +68,19 @@ describe('CONFIG-2 nothing is confirmed that lies on one disk alone', () => {
     if (wasConfirmed) expect(read).toEqual(found('first'));
   });
 
-  // With seed 6, neither of the two new configurations gets a leader, so the class waits for CONFIG-5's ten seconds.
-  test.each(SEEDS.map((seed) => (seed === 6 ? 11 : seed)))(
-    'most members are gone, and two people press ‘Re-elect’ at once (%i)',
-    (seed) => {
-      const cluster = storeCluster({ nodes: 7, seed });
-      expect(put(cluster, 1, 'x', 'before')).toEqual(DONE);
-      for (const index of [0, 1, 2, 3]) cluster.members[index]!.crash();
-      cluster.time.runFor(1_000);
-      for (const index of [4, 6]) step(cluster, index, ({ elections }) => elections.elect());
-      const puts = [4, 5, 6].map((index) => startPut(cluster, index, `by ${index}`, index));
-      cluster.time.runFor(SETTLED_MS);
-      for (const [i, index] of [4, 5, 6].entries())
-        if (isOk(puts[i]![0]!)) expect(get(cluster, 5, `by ${index}`)).toEqual(found(index));
-      expect(get(cluster, 5, 'x')).toEqual(found('before'));
-    },
-  );
+  test.each(SEEDS)('most members are gone, and two people press ‘Re-elect’ at once (%i)', (seed) => {
+    const cluster = storeCluster({ nodes: 7, seed });
+    expect(put(cluster, 1, 'x', 'before')).toEqual(DONE);
+    for (const index of [0, 1, 2, 3]) cluster.members[index]!.crash();
+    cluster.time.runFor(1_000);
+    for (const index of [4, 6]) step(cluster, index, ({ elections }) => elections.elect());
+    const puts = [4, 5, 6].map((index) => startPut(cluster, index, `by ${index}`, index));
+    // If neither of the two new configurations gets a leader, the nodes wait before they follow anybody.
+    cluster.time.runFor(FOLLOW_ANYBODY_AFTER_MS + SETTLED_MS);
+    for (const [i, index] of [4, 5, 6].entries())
+      if (isOk(puts[i]![0]!)) expect(get(cluster, 5, `by ${index}`)).toEqual(found(index));
+    expect(get(cluster, 5, 'x')).toEqual(found('before'));
+  });
 });
 
 test('CONFIG-2 whoever wanted to lead, and did, founds no configuration of its own when it’s cut off', () => {
