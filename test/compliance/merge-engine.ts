@@ -192,7 +192,7 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
     },
   },
   {
-    title: 'MERGE-4 the same edits and clocks give the same bytes',
+    title: 'the same edits and clocks give the same bytes',
     async run(make) {
       await always((session) => {
         const [once, again] = [play(make, session), play(make, session)];
@@ -201,7 +201,7 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
     },
   },
   {
-    title: 'MERGE-5 nothing that people can ask for throws, and all see the same of it',
+    title: 'nothing that people can ask for throws, and all see the same of it',
     async run(make) {
       const named = anyAction(['__proto__', 'toString']).map((action) => [action]);
       const strange = fc.oneof(fc.constantFrom<readonly BoardAction[]>(...STRANGE), named);
@@ -279,7 +279,7 @@ export const mergeEngineCompliance: readonly MergeEngineCase[] = [
     },
   },
   {
-    title: 'MERGE-10 a text is cut and joined like a string, also in the middle of a character',
+    title: 'a text is cut and joined like a string, also in the middle of a character',
     async run(make) {
       const text = fc.string({ unit: fc.constantFrom(...'a😀🦜\u0301\ufffd', '\ud83d', '\ude00'), minLength: 1 });
       const splice = fc.record({ position: fc.nat(8), count: fc.integer({ min: 1, max: 3 }), text });

@@ -19,7 +19,7 @@ import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, LAB, LEARN } from '../../support/tabs/controls.ts';
 import { part, sees, words } from '../../support/tabs/parts.ts';
 
-/** PLAN-3 in real tabs. Labs play at a class's pace, so this takes most of an hour. */
+/** The bundled plans in real tabs. Labs play at a class's pace, so this takes most of an hour. */
 
 const MINUTE_MS = 60_000;
 const PHONE = { width: 390, height: 844 };

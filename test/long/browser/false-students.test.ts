@@ -10,7 +10,7 @@ import { sees } from '../../support/tabs/parts.ts';
 /** The page waits for a minute before it takes somebody for a false student. */
 const NOTICED_MS = 150_000;
 
-test('SIG-16 programs that fill a room without being tabs give way to students, and the teacher can remove them', async () => {
+test('programs that fill a room without being tabs give way to students, and the teacher can remove them', async () => {
   const classroom = await Classroom.open();
   onTestFinished(() => classroom.close());
   const { origin } = classroom.server;

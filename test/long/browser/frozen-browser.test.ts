@@ -9,7 +9,7 @@ import { Classroom, fullMesh, studentIn } from '../../support/tabs/classroom.ts'
 /** Anybody else who was silent for this long would have been declared dead. */
 const FROZEN_MS = MAX_SUSPICION_MS + 2_000;
 
-test('NODE-11 MEMBER-9 a laptop whose lid was closed records one pause, and declares nobody dead for its own silence', async () => {
+test('MEMBER-9 a laptop whose lid was closed records one pause, and declares nobody dead for its own silence', async () => {
   const processes = new BrowserProcesses();
   const classroom = await Classroom.open({ browser: { args: [processes.mark] } });
   onTestFinished(() => classroom.close());

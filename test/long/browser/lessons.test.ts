@@ -82,7 +82,7 @@ describe('every lab, from the question to the result', () => {
     expect(measures['paid']?.value).toBe(SIMULATED_COUNT + 1);
   });
 
-  test('REC-2 the recording goes on after that reload, and shows the labs from before it', async () => {
+  test('the recording goes on after that reload, and shows the labs from before it', async () => {
     const reloaded = { text: (await lessonOf(teacher))!.result!, at: Date.now() };
     const replay = await classroom.replay(teacher.page);
     // So many labs with twelve nodes can fill a recording, which then drops its oldest events.

@@ -196,7 +196,7 @@ async function teachFirstPlan(thumb: Thumb, context: TestContext): Promise<void>
   expect(students.flatMap(({ errors }) => errors)).toEqual([]);
 }
 
-test.concurrent('MOVE-2 the first plan loses nothing if every press is doubled', (context) =>
+test.concurrent('the first plan loses nothing if every press is doubled', (context) =>
   teachFirstPlan(DOUBLING_THUMB, context),
 );
 
@@ -205,7 +205,7 @@ test.concurrent('MOVE-4 the first plan loses nothing if ‘Back’ is pressed fi
 );
 
 test.concurrent.for(PHASES)(
-  'LEAD-12 the lesson goes on after the teacher’s laptop has slept for two minutes in the phase ‘%s’',
+  'the lesson goes on after the teacher’s laptop has slept for two minutes in the phase ‘%s’',
   async (sleepsIn, context) => {
     const item = { lab: 'did-it-arrive' };
     const taught = await openClass({ title: 'A nap', steps: [item] }, context);

@@ -16,7 +16,7 @@ const [PHONES, SIMULATED] = [4, 5];
 /** The longest lab takes over a minute, and may have to start over. */
 const LAB_MS = 300_000;
 
-describe('LEAD-4, LEAD-5 with a third of the class asleep at ‘Play’, and one who falls asleep in the middle', () => {
+describe('with a third of the class asleep at ‘Play’, and one who falls asleep in the middle', () => {
   let classroom: Classroom;
   let teacher: Teacher;
   let classmates: Student[];

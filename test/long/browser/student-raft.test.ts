@@ -230,31 +230,28 @@ describe('in a class of five', () => {
   }, 180_000);
   afterAll(() => classroom?.close());
 
-  test.each(Object.entries(RIGHT_RAFTS))(
-    'CONTRACT-2 a Raft that %s gets through a crashed leader',
-    async (name, code) => {
-      await allVote(students);
-      const { term } = await electionStateOf(students[0]!);
-      await run(code);
-      for (const student of students)
-        await student.until('an election by this Raft', (net, old) => net.election.state().term > old, term);
-      await leaderAmong(students);
-      expect(await put(students[0]!, 'raft', name)).toMatchObject({ ok: true });
+  test.each(Object.entries(RIGHT_RAFTS))('a Raft that %s gets through a crashed leader', async (name, code) => {
+    await allVote(students);
+    const { term } = await electionStateOf(students[0]!);
+    await run(code);
+    for (const student of students)
+      await student.until('an election by this Raft', (net, old) => net.election.state().term > old, term);
+    await leaderAmong(students);
+    expect(await put(students[0]!, 'raft', name)).toMatchObject({ ok: true });
 
-      const [leader, ids] = [await leaderAmong(students), await idsOf(students)];
-      const rest = students.filter((_, i) => ids[i] !== leader);
-      const victim = students[ids.indexOf(leader)]!;
-      await victim.call('crash');
-      // The new leader at once begins a configuration without the victim, which has to elect a leader again.
-      await allVote(rest);
-      await leaderAmong(rest);
-      expect(await get(rest[0]!, 'raft')).toMatchObject({ ok: true, value: name });
-      await victim.call('restart');
-      await fullMesh(students);
-      // A tab in which the code has stopped goes on with our Raft, and would pass all of the above.
-      expect(await part(teacher.page, 'election-problem-alarm').allTextContents()).toEqual([]);
-    },
-  );
+    const [leader, ids] = [await leaderAmong(students), await idsOf(students)];
+    const rest = students.filter((_, i) => ids[i] !== leader);
+    const victim = students[ids.indexOf(leader)]!;
+    await victim.call('crash');
+    // The new leader at once begins a configuration without the victim, which has to elect a leader again.
+    await allVote(rest);
+    await leaderAmong(rest);
+    expect(await get(rest[0]!, 'raft')).toMatchObject({ ok: true, value: name });
+    await victim.call('restart');
+    await fullMesh(students);
+    // A tab in which the code has stopped goes on with our Raft, and would pass all of the above.
+    expect(await part(teacher.page, 'election-problem-alarm').allTextContents()).toEqual([]);
+  });
 
   test('CONTRACT-1 a refused call is told with its line, as in the page', async () => {
     await run(REFUSED_RAFTS['waits for NaN'][0]);

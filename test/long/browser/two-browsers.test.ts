@@ -68,29 +68,26 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
     await teacher.close();
   });
 
-  step(
-    'VIEW-4 VIEW-15 Firefox types in the class’s text while Chromium does, and takes back its own last word',
-    async () => {
-      const teacher = await Teacher.of(classroom);
-      await teacher.shareText();
-      const [page] = tabs as [Page];
-      const reads = (text: string) => hold(`document.querySelector('textarea')?.value === ${JSON.stringify(text)}`);
-      const note = textOn(chromium[0]!.page);
-      await reads('');
-      await page.type('textarea', 'Hello from');
-      await until(async () => (await note.inputValue()) === 'Hello from', { what: 'Firefox’s words' });
-      await note.press('Home');
-      await note.pressSequentially('Hi. ');
-      await page.keyboard.type(' Firefox');
-      await reads('Hi. Hello from Firefox');
-      await page.keyboard.down('Control');
-      await page.keyboard.press('z');
-      await page.keyboard.up('Control');
-      await reads('Hi. Hello from ');
-      await teacher.callConsole('close', []);
-      await teacher.page.close();
-    },
-  );
+  step('VIEW-15 Firefox types in the class’s text while Chromium does, and takes back its own last word', async () => {
+    const teacher = await Teacher.of(classroom);
+    await teacher.shareText();
+    const [page] = tabs as [Page];
+    const reads = (text: string) => hold(`document.querySelector('textarea')?.value === ${JSON.stringify(text)}`);
+    const note = textOn(chromium[0]!.page);
+    await reads('');
+    await page.type('textarea', 'Hello from');
+    await until(async () => (await note.inputValue()) === 'Hello from', { what: 'Firefox’s words' });
+    await note.press('Home');
+    await note.pressSequentially('Hi. ');
+    await page.keyboard.type(' Firefox');
+    await reads('Hi. Hello from Firefox');
+    await page.keyboard.down('Control');
+    await page.keyboard.press('z');
+    await page.keyboard.up('Control');
+    await reads('Hi. Hello from ');
+    await teacher.callConsole('close', []);
+    await teacher.page.close();
+  });
 
   step('what a student may open is there though the server has died', async () => {
     // The tab fetches these one after the other, once its page has been drawn.

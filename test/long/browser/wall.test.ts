@@ -48,18 +48,18 @@ describe('a class is split by hand', () => {
     expect(rules).toEqual(expect.arrayContaining(wanted.map((rule) => expect.objectContaining(rule))));
   }
 
-  it('MESH-5 the faces that the pointer has selected are cut off from the others', async () => {
+  it('the faces that the pointer has selected are cut off from the others', async () => {
     await wallOff(page, names.slice(0, 3));
     await expectWalls('cut', names.slice(0, 3), names.slice(3));
   });
 
-  it('MESH-5 a silent wall leaves their links open', async () => {
+  it('a silent wall leaves their links open', async () => {
     await faceOf(names[3]!).click();
     await press(page, TEACHER.wallOffSilently);
     await expectWalls('blackhole', [names[3]!], names.toSpliced(3, 1));
   });
 
-  it('MESH-5 the keyboard does the same, with Space and Enter', async () => {
+  it('the keyboard does the same, with Space and Enter', async () => {
     for (const name of names.slice(0, 2)) await faceOf(name).press('Space');
     await button(page, TEACHER.wallOff).press('Enter');
     await expectWalls('cut', names.slice(0, 2), names.slice(2));

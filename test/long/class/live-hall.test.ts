@@ -3,7 +3,7 @@ import { MAX_PHONES_FOR_AUTOMERGE, MAX_VOTERS } from '#src/room/live/live-class.
 import { add, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
-test('LIST-2 GRID-2 in a hall, only the projector runs Automerge, and those without a vote learn the leader', async () => {
+test('GRID-2 in a hall, only the projector runs Automerge, and those without a vote learn the leader', async () => {
   const room = await openClass();
   const students = await room.join(MAX_PHONES_FOR_AUTOMERGE + 1);
   const live = await VirtualLiveClass.open(room, 'yjs');
@@ -19,7 +19,7 @@ test('LIST-2 GRID-2 in a hall, only the projector runs Automerge, and those with
   expect(live.view.markedVoters).toHaveLength(MAX_VOTERS);
 });
 
-test('LIST-2 a class lab that began in a hall goes on without Automerge when somebody leaves', async () => {
+test('a class lab that began in a hall goes on without Automerge when somebody leaves', async () => {
   const room = await openClass();
   const [leaver, ...others] = await room.join(MAX_PHONES_FOR_AUTOMERGE + 1, { playsAlong: false });
   await room.teacher.startLab('one-list-two-sides');

@@ -12,7 +12,7 @@ const ROUNDS: readonly (readonly [nodes: number, rounds: number])[] = [
 const TIMEOUT_MS = 900_000;
 
 test.each(TEAM_LABS)(
-  'LAB-11 what usually happens in $name is marked as right, and rounds say why it happened',
+  'what usually happens in $name is marked as right, and rounds say why it happened',
   async ({ load }) => {
     const lab = withSystemModels(await load());
     for (const [nodes, seeds] of ROUNDS)

@@ -27,7 +27,7 @@ const MAX_CLASS_SECONDS = 2 * 360;
 const filesOf = (texts: readonly (readonly [name: string, text: string])[], ending = 'ts') =>
   tempFolder(Object.fromEntries(texts.map(([name, text]) => [`${name}.${ending}`, text])));
 
-test('GRADER-7 a class of 24 is graded rightly within six minutes on two cores', LONG, async () => {
+test('a class of 24 is graded rightly within six minutes on two cores', LONG, async () => {
   // Code that stops at once is quick to grade, so here everybody's runs to the end.
   const bugs = Object.keys(BUGS).map((bug) => [bug, withBug(bug)] as const);
   const right = Array.from({ length: 24 - bugs.length }, (_, i) => [`right ${i}`, MODEL] as const);

@@ -52,7 +52,7 @@ function killed(seed: number): number {
 }
 
 describe('a tab that is killed, and that the server saw go', () => {
-  test('MEMBER-8 is dead in all others within 1.5 s, in each of 200 seeds', { timeout: LONG_TEST_MS }, () => {
+  test('is dead in all others within 1.5 s, in each of 200 seeds', { timeout: LONG_TEST_MS }, () => {
     const took = Array.from({ length: 200 }, (_, seed) => killed(seed));
     expect(Math.max(...took)).toBeLessThan(1_500);
   });
@@ -60,7 +60,7 @@ describe('a tab that is killed, and that the server saw go', () => {
 
 describe('a tab that is suspended for 3 s', () => {
   test(
-    'MEMBER-7 is suspected, never dead, and alive to all within a second, in each of 200 seeds',
+    'is suspected, never dead, and alive to all within a second, in each of 200 seeds',
     { timeout: LONG_TEST_MS },
     () => {
       for (let seed = 0; seed < 200; seed++) {

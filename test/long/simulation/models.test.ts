@@ -49,7 +49,7 @@ describe.each(ALGORITHMS)('pick-your-model with %s', (algorithm) => {
       }
   });
 
-  test('MODEL-7 a run that went wrong tells what its nodes believed, what got in the way and how it ended', () => {
+  test('a run that went wrong tells what its nodes believed, what got in the way and how it ended', () => {
     const told = cells.flatMap((assumed) => {
       const run = isSafe(assumed) && isLive(assumed) ? undefined : firstBad(assumed, MAX_TRIED);
       return run === undefined ? [] : [{ assumed, story: timelineOfRun(assumed, run) }];

@@ -30,7 +30,7 @@ const EXCEPTIONS = new Map([
 const TIMEOUT_MS = 900_000;
 
 test.each(TEAM_LABS.flatMap((lab) => CLASS_SIZES.map((nodes) => ({ ...lab, nodes }))))(
-  'LAB-25 classes of $nodes with people’s habits see the point of $name in their own round',
+  'classes of $nodes with people’s habits see the point of $name in their own round',
   async ({ name, load, nodes }) => {
     const seeds = HEAVY.has(name) ? HEAVY_CLASSES : CLASSES;
     const { failedClasses: misses } = playClasses(withSystemModels(await load()), {

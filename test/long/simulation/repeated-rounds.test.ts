@@ -12,7 +12,7 @@ const ROUNDS = 10;
 /** For labs on the shared board, whose engines also draw random numbers. All other labs repeat all ten. */
 const MIN_REPEATED = 8;
 
-test.each(TEAM_LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ load }) => {
+test.each(TEAM_LABS)('most rounds of $name can be repeated', async ({ load }) => {
   const lab = withSystemModels(await load());
   const rounds = Object.values({ [DEFAULT_VARIANT]: {}, ...lab.variants });
   const repeated = Array.from({ length: ROUNDS }, (_, seed) => {
@@ -24,7 +24,7 @@ test.each(TEAM_LABS)('WHATIF-6 most rounds of $name can be repeated', async ({ l
 
 const WITH_MESSAGES = TEAM_LABS.filter(({ name }) => whyNoWhatIf(name) === undefined);
 
-test.each(WITH_MESSAGES)('WHATIF-9 every variant of $name has a simulated round to change', async ({ load }) => {
+test.each(WITH_MESSAGES)('every variant of $name has a simulated round to change', async ({ load }) => {
   const lab = withSystemModels(await load());
   for (const variant of [{}, ...Object.values(lab.variants)]) {
     const settings = { ...defaultSettings(lab), ...variant };

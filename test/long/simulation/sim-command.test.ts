@@ -28,7 +28,7 @@ function command(name: string, ...options: string[]): Promise<Ended> {
 
 const sim = (...options: string[]) => command('sim', ...options);
 
-test('SIM-9 a planted bug is found within 200 seeds, shrinks to the least faults and is replayed by the printed command', async () => {
+test('a planted bug is found within 200 seeds, shrinks to the least faults and is replayed by the printed command', async () => {
   const found = await sim('--scenario-file', PLANTED, '--nodes', '3', '--seeds', '200');
   expect(found.status).toBe(1);
   const line = found.lines.find((text) => text.startsWith('seed '))!;

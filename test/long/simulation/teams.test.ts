@@ -15,7 +15,7 @@ const board = await courseLab('count-the-goals');
 const NODES = 150;
 
 test.for(TEAM_LABS)(
-  'LAB-13 a lecture plays $name in teams while students leave and reload, and its numbers fit the theory',
+  'a lecture plays $name in teams while students leave and reload, and its numbers fit the theory',
   { timeout: 600_000 },
   async ({ load }) => {
     const lab = withSystemModels(await load());

@@ -34,7 +34,7 @@ const table: { [kind: string]: { all: number; 'found by chance': number; 'found 
   {};
 afterAll(() => console.table(table));
 
-test.for(WRONG)('WRITE-2 WRITE-3 WRITE-7 $lab: trying finds $name', async (wrong) => {
+test.for(WRONG)('$lab: trying finds $name', async (wrong) => {
   const row = (table[wrong.kind] ??= { all: 0, 'found by chance': 0, 'found with aimed faults, too': 0 });
   const { written, gamble, aim } = await searchOn(wrong);
   const byChance = gamble(RANDOM_CLASSES)?.builtInFailsToo === false;
@@ -53,7 +53,7 @@ test.for(WRONG)('WRITE-2 WRITE-3 WRITE-7 $lab: trying finds $name', async (wrong
 });
 
 test.for(EXERCISES)(
-  'WRITE-3 WRITE-7 $lab: a solution gets no false alarm in 2,000 classes, nor from aimed faults',
+  '$lab: a solution gets no false alarm in 2,000 classes, nor from aimed faults',
   { timeout: 600_000 },
   async ({ lab, begin, solution }) => {
     const { gamble, aim } = await searchOn({ lab, begin, changes: solution });

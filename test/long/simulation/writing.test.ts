@@ -20,7 +20,7 @@ test.each(EXERCISE_LABS)('the deliberate bug of $name is caught', async ({ name 
   expect(SEEDS.some(isCaught)).toBe(true);
 });
 
-test.each(EXERCISE_LABS)('WRITE-1 the empty protocol of $name runs, and isn’t done', async ({ name }) => {
+test.each(EXERCISE_LABS)('the empty protocol of $name runs, and isn’t done', async ({ name }) => {
   const builtIn = Object.fromEntries(await sourcesOf(name));
   const lab = compileLab(withSystemModels(builtInLab(name, builtIn)), await starterCodeOf(name, builtIn, 'empty'));
   const search = new CounterexampleSearch(lab, withSystemModels(builtInLab(name, builtIn)));
@@ -31,7 +31,7 @@ test.each(EXERCISE_LABS)('WRITE-1 the empty protocol of $name runs, and isn’t 
   ).toMatchObject({ builtInFailsToo: false });
 });
 
-test.each(EXERCISE_LABS)('WRITE-6 $name: its own protocol does nothing that it isn’t known for', async ({ load }) => {
+test.each(EXERCISE_LABS)('$name: its own protocol does nothing that it isn’t known for', async ({ load }) => {
   const lab = withSystemModels(await load());
   const search = new CounterexampleSearch(lab, lab);
   for (let run = 0; run < 200; run++) search.playRandom(run);

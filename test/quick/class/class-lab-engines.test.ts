@@ -47,7 +47,7 @@ test('SIDES-8 the phones’ replicas have what the slides say, also after the li
   }
 });
 
-test('LIST-2 a latecomer’s thing waits for Automerge, but not beyond its step', async () => {
+test('a latecomer’s thing waits for Automerge, but not beyond its step', async () => {
   const room = await openClass();
   const [ada] = await room.join(4, { playsAlong: false });
   await room.teacher.startLab('one-list-two-sides');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openClass } from '../../support/virtual/open-class.ts';
 
-test('SIG-84 all pages show the same face for a student, also after a rename, a reload and a restart of the server', async () => {
+test('all pages show the same face for a student, also after a rename, a reload and a restart of the server', async () => {
   const room = await openClass();
   const [fox] = await room.join(1);
   const [panda] = await room.join(1);

@@ -18,7 +18,7 @@ test('reloads show nothing again', async () => {
     expect(words).toEqual([{ by: rude.id, text: 'stink' }]);
 });
 
-test('HIDE-8 a student can be hidden while the server is away, and stays so when it’s back', async () => {
+test('a student can be hidden while the server is away, and stays so when it’s back', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [kind, rude] = await room.join(2);
@@ -55,7 +55,7 @@ async function classWithTitles() {
   return { room, teacher, rude, traceIndex, hidden, texts };
 }
 
-test.for(['the', '1'])('HIDE-7 hiding the name ‘%s’ hides the earlier name too, and no other word', async (name) => {
+test.for(['the', '1'])('hiding the name ‘%s’ hides the earlier name too, and no other word', async (name) => {
   const { room, teacher, rude, texts } = await classWithTitles();
   await rude.act(({ session }) => session.rename(name));
   await teacher.act(({ session }) => session.changeHidden(hideName(rude.id, name)));
@@ -66,7 +66,7 @@ test.for(['the', '1'])('HIDE-7 hiding the name ‘%s’ hides the earlier name t
   ]);
 });
 
-test('HIDE-7 a hidden author’s titles are hidden, but the teacher’s change keeps its label', async () => {
+test('a hidden author’s titles are hidden, but the teacher’s change keeps its label', async () => {
   const { room, teacher, rude, traceIndex, hidden, texts } = await classWithTitles();
   const change = traceIndex.orders().at(-1)!;
   await teacher.order(({ hide }) => hide(rude.id));

@@ -79,7 +79,7 @@ test('a round doesn’t begin if the lab was closed while the page waited for a 
   expect(sharedActivity()).toBeNull();
 });
 
-describe('LEAD-3 as many play as the question says', () => {
+describe('as many play as the question says', () => {
   test('if simulated students are slow to join, the round waits for them', async () => {
     const { teacher, sharedActivity, letThemJoin, done } = await waitingForSimulated();
     letThemJoin();
@@ -123,7 +123,7 @@ describe('LEAD-3 as many play as the question says', () => {
   });
 });
 
-test('PLAN-5 a page that is reloaded while it opens a step isn’t one step behind its class', async () => {
+test('a page that is reloaded while it opens a step isn’t one step behind its class', async () => {
   const { room, teacher, student } = await classOfOne();
   const steps = ['First?', 'Second?'].map((question) => ({ question, answers: ['Yes', 'No'] }));
   await teacher.order(({ plan }) => plan({ title: 'Two questions', steps }));

@@ -87,7 +87,7 @@ test('a link that the teacher has cut can be mended again', async () => {
   }
 });
 
-test('RETRY-1 a phone that lacks its board’s CRDT asks for it again, however often the room changes', async () => {
+test('a phone that lacks its board’s CRDT asks for it again, however often the room changes', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [student] = await room.join(1, { playsAlong: false });

@@ -43,7 +43,7 @@ test('LIVE-2 a thing takes a hop’s time for each link, until the live class is
   await room.until('a quick broadcast', () => b3.content.netsplit.delivered().some((each) => each.id === id), 500);
 });
 
-test('LENS-1 the clicker splits and heals, and each lens names the partition as the cause', async () => {
+test('the clicker splits and heals, and each lens names the partition as the cause', async () => {
   const { room, teacher, live, a1, a3 } = await sixInTwoRows();
   await teacher.next('split');
   await live.isLinked();
@@ -76,7 +76,7 @@ test('LENS-1 the clicker splits and heals, and each lens names the partition as 
   expect(teacher.shows.live).toBeNull();
 });
 
-test('LENS-1 without a partition, a loss is blamed on slow gossip, or on the clock that has decided', async () => {
+test('without a partition, a loss is blamed on slow gossip, or on the clock that has decided', async () => {
   const { room, teacher, live, a1, b3 } = await sixInTwoRows();
   await live.look('clocks');
   await live.converges([await add(b3, 'bell')]);
@@ -144,7 +144,7 @@ test('MOVE-3 two quick clicks in the picture both count, although the first has 
   expect(live.view.activity.unplugged).toEqual([a2.id, b2.id]);
 });
 
-test('LIVE-1 seats stay through reloads, and a newcomer gets a leaver’s', async () => {
+test('seats stay through reloads, and a newcomer gets a leaver’s', async () => {
   const { room, teacher, live, a1, a2 } = await sixInTwoRows();
   const seats = () => teacher.content.netsplit.teacher.live()!.seats.flat();
   const before = seats();
@@ -162,7 +162,7 @@ test('LIVE-1 seats stay through reloads, and a newcomer gets a leaver’s', asyn
   expect(seats()).toEqual(before.with(1, newcomer.id));
 });
 
-test('LIVE-5 without the server, the teacher still starts the live class, splits it and heals it', async () => {
+test('without the server, the teacher still starts the live class, splits it and heals it', async () => {
   const room = await openClass();
   await room.join(6);
   await room.pass(15_000);
@@ -180,7 +180,7 @@ test('LIVE-5 without the server, the teacher still starts the live class, splits
   await live.says('Last write wins lost 1 thing to a partition. Yjs and Automerge kept both.');
 });
 
-test('LIST-2 a tap waits for Automerge, and a phone that can’t get it goes on without, until it can', async () => {
+test('a tap waits for Automerge, and a phone that can’t get it goes on without, until it can', async () => {
   const room = await openClass();
   const [ada, ben] = await room.join(2);
   const live = await VirtualLiveClass.open(room);
@@ -288,7 +288,7 @@ test('GRID-3 if most voters fall asleep at once, the lens says so, and the teach
   );
 });
 
-test('GRID-4 a liar can only announce voters among whom it is, and its removal mends that', async () => {
+test('a liar can only announce voters among whom it is, and its removal mends that', async () => {
   const room = await openClass();
   const hostile = new HostileStudent(room.scan());
   const honest = await room.join(3);

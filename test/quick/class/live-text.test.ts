@@ -27,7 +27,7 @@ function replayedText({ edits }: TextsPanel, name: 'lww' | 'yjs' | 'automerge'):
   return replay.read().engine.value().text.get(TEXT_KEY);
 }
 
-test('LENS-1 after typing on both sides of a split, Yjs and Automerge have every letter, and last write wins one side’s', async () => {
+test('after typing on both sides of a split, Yjs and Automerge have every letter, and last write wins one side’s', async () => {
   const { room, teacher, live, left, right, allRead } = await sixWithText();
   await type(left, 0, 'We go by train.');
   await allRead('We go by train.');

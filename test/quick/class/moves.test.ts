@@ -8,7 +8,7 @@ import { CLASS_LABS } from '#src/lesson/plan/plan.ts';
 
 const QUESTION = { question: 'Is the network reliable?', answers: ['Yes', 'No'], right: 'No' };
 
-describe('MOVE-1 whatever is open goes to its end, and then the plan or the course goes on', () => {
+describe('whatever is open goes to its end, and then the plan or the course goes on', () => {
   test('a lab without a plan is followed by the next one of the course', async () => {
     const room = await openClass();
     const { teacher } = room;
@@ -76,7 +76,7 @@ describe('MOVE-1 whatever is open goes to its end, and then the plan or the cour
   });
 });
 
-test('MOVE-2 ending a round early takes two presses with a pause between them, and the next one skips nothing', async () => {
+test('ending a round early takes two presses with a pause between them, and the next one skips nothing', async () => {
   const room = await openClass();
   const { teacher } = room;
   await room.join(1);
@@ -94,7 +94,7 @@ test('MOVE-2 ending a round early takes two presses with a pause between them, a
   expect(teacher.shows.activity).toMatchObject({ round, phase: 'result', isDisturbed: true, unfolding: { index: 0 } });
 });
 
-test('MOVE-2 the teacher can go on without a student who doesn’t choose, and the round isn’t spoilt', async () => {
+test('the teacher can go on without a student who doesn’t choose, and the round isn’t spoilt', async () => {
   const room = await openClass();
   const { teacher } = room;
   await room.join(7, { playsAlong: false });

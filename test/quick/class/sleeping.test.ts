@@ -3,7 +3,7 @@ import { openClass } from '../../support/virtual/open-class.ts';
 
 /** What the projector knows about phones that sleep, and how a lab goes on. */
 
-test('SLEEP-1 a locked phone is asleep at once, and a laptop’s hidden tab isn’t', async () => {
+test('a locked phone is asleep at once, and a laptop’s hidden tab isn’t', async () => {
   const room = await openClass();
   const [[phone], [laptop]] = [await room.join(1), await room.join(1, { hasLaptop: true })];
   phone.sleep();
@@ -15,7 +15,7 @@ test('SLEEP-1 a locked phone is asleep at once, and a laptop’s hidden tab isn�
   await room.until('a phone that is awake', () => room.teacher.stateOf(phone) === 'joined', 3_000);
 });
 
-test('SLEEP-2 a page that hangs without a word is asleep within five seconds', async () => {
+test('a page that hangs without a word is asleep within five seconds', async () => {
   const room = await openClass();
   const [student] = await room.join(2);
   student.page.freeze();
@@ -24,7 +24,7 @@ test('SLEEP-2 a page that hangs without a word is asleep within five seconds', a
   await room.until('a page that is awake', () => room.teacher.stateOf(student) === 'joined', 3_000);
 });
 
-test('WAKE-1 a phone that has slept until the server gave up on it is back within seconds', async () => {
+test('a phone that has slept until the server gave up on it is back within seconds', async () => {
   const room = await openClass();
   const [sleeper] = await room.join(3);
   await room.pass(1_000);
@@ -47,7 +47,7 @@ test('a page that was only hidden keeps the links that answer', async () => {
   expect(student.content.netsplit.trace({ limit: 100_000 }).filter(({ type }) => type === 'down')).toEqual([]);
 });
 
-test('LEAD-4 sleepers aren’t waited for and get no role, but a laptop’s hidden tab does', async () => {
+test('sleepers aren’t waited for and get no role, but a laptop’s hidden tab does', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [ada, ben, ...sleepers] = await room.join(4, { playsAlong: false });
@@ -69,7 +69,7 @@ test('LEAD-4 sleepers aren’t waited for and get no role, but a laptop’s hidd
   expect(await teacher.reaches('result')).toMatchObject({ dropoutNames: [], isCounted: true });
 });
 
-test('LEAD-5 those who woke up play next, and if one falls asleep, the page names it and goes on', async () => {
+test('those who woke up play next, and if one falls asleep, the page names it and goes on', async () => {
   const room = await openClass();
   const { teacher } = room;
   const students = [...(await room.join(1, { playsAlong: false })), ...(await room.join(3))] as const;

@@ -3,7 +3,7 @@ import { textOf } from '#src/room/slides/words.ts';
 import { listsOn } from '../../support/merge/listed-things.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
-test('SLIDE-5 SIG-76 a phone shows the slides when the projector has shown the last, and no slide sends it much', async () => {
+test('a phone shows the slides when the projector has shown the last, and no slide sends it much', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [student] = await room.join(1);
@@ -22,7 +22,7 @@ test('SLIDE-5 SIG-76 a phone shows the slides when the projector has shown the l
   expect(student.line.roomStateBytes - bytesBefore).toBeLessThan(1_000);
 });
 
-test('SIG-76 a phone gets the data for ‘What if?’ when its student asks, and only the names on its slides', async () => {
+test('a phone gets the data for ‘What if?’ when its student asks, and only the names on its slides', async () => {
   const room = await openClass();
   const { teacher, server } = room;
   const [student] = await room.join(6);
@@ -38,7 +38,7 @@ test('SIG-76 a phone gets the data for ‘What if?’ when its student asks, and
 });
 
 test.each(['two-generals', 'rumours'])(
-  'HIDE-6 the name under which a student played %s is gone once they are hidden',
+  'the name under which a student played %s is gone once they are hidden',
   async (lab) => {
     const room = await openClass();
     const { teacher } = room;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openClass } from '../../support/virtual/open-class.ts';
 
-test('LEAD-10 rounds in another format are named on the page, and stay until new ones replace them', async () => {
+test('rounds in another format are named on the page, and stay until new ones replace them', async () => {
   const room = await openClass();
   const { teacher } = room;
   const { localStorage } = teacher.device;

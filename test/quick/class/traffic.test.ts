@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { openClass } from '../../support/virtual/open-class.ts';
 import { trafficDuring } from '../../support/virtual/traffic.ts';
 
-test('TELL-12 a quiet class repeats no list, and a reloaded teacher’s page still gets every report', async () => {
+test('a quiet class repeats no list, and a reloaded teacher’s page still gets every report', async () => {
   const room = await openClass();
   const { teacher } = room;
   await teacher.order(({ choose }) => choose({ fullMeshUpTo: 2, activeView: 2 }));

@@ -55,7 +55,7 @@ test('what a build has written does not make it stale', () => {
   expect(hashInputs(root, PAGES)).toBe(before);
 });
 
-test('CLI-2 a build is fresh for what it was made of, and for nothing else', () => {
+test('a build is fresh for what it was made of, and for nothing else', () => {
   const root = tempFolder({ 'client/dist.1/index.html': 'first', 'client/dist.1/.ingredients': 'a' });
   expect(isFresh(join(root, 'client/dist'), 'a')).toBe(false);
   publishBuild(join(root, 'client/dist'), join(root, 'client/dist.1'), 'a');

@@ -9,7 +9,7 @@ const FINDING = { rule: 'one leader', says: 'It went wrong.', counterexample: nu
 const outputOf = (result: StepResult) =>
   gradescopeResults(['A step'], { results: [result], problem: null, hasMark: true }).tests[0]!.output;
 
-test('GRADER-9 the counterexample of a run keeps moments apart that are only milliseconds from each other', () => {
+test('the counterexample of a run keeps moments apart that are only milliseconds from each other', () => {
   const moments = [
     { at: 61, says: 'Ada leads.' },
     { at: 74, says: 'Ben leads,\ntoo.' },
@@ -24,7 +24,7 @@ test('GRADER-9 the counterexample of a run keeps moments apart that are only mil
   `);
 });
 
-test('GRADER-9 the counterexample of a CRDT has each node’s state, and the law that was broken', () => {
+test('the counterexample of a CRDT has each node’s state, and the law that was broken', () => {
   const events = [{ says: 'Ada adds 1.', nodes: [{ node: 0, shows: '2', state: '{"count":2}' }] }];
   const broken = { law: 'merging is idempotent', evidence: 'It grew.', says: FINDING.says } as const;
   const finding = { ...broken, events, line: null, isShortest: true, results: [] };

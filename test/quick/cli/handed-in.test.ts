@@ -8,7 +8,7 @@ const SAVED = { lab: 'undo-the-coffee', code: { 'saga.ts': '' } };
 
 const handIn = (text: string) => submissionFrom(join(tempFolder({ 'ada.json': text }), 'ada.json'));
 
-test('GRADER-10 a lab’s file in another format gets a sentence instead of a mark', () => {
+test('a lab’s file in another format gets a sentence instead of a mark', () => {
   expect(handIn(JSON.stringify({ ...SAVED, format: LAB_CODE_FORMAT })).solutions).toHaveLength(1);
   expect(handIn(JSON.stringify(SAVED))).toMatchObject({
     solutions: [],
@@ -16,6 +16,6 @@ test('GRADER-10 a lab’s file in another format gets a sentence instead of a ma
   });
 });
 
-test.each(['{', 'null', '{}'])('GRADER-10 the file %s is no lab’s file in any format', (text) => {
+test.each(['{', 'null', '{}'])('the file %s is no lab’s file in any format', (text) => {
   expect(handIn(text).problem).toMatchObject({ isStudentsFault: true });
 });

@@ -83,7 +83,7 @@ describe('installing', () => {
     expect(readFileSync(join(root, 'asked'), 'utf8')).toMatch(/^ci --include=dev /);
   });
 
-  test('CLI-2 asks nobody for anything when nothing is missing', () => {
+  test('asks nobody for anything when nothing is missing', () => {
     const root = treeWithNpm(0);
     addFiles(root, { 'node_modules/.package-lock.json': lock(ws) });
     installMissing(root, 'all');

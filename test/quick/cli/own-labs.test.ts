@@ -31,7 +31,7 @@ export default defineLab({
 });`;
 const REPORTS = 'host.report({ isHere: true });';
 
-test('CLI-5 each mistake is told by file and line, the good labs are taught, and a save reloads one', async () => {
+test('each mistake is told by file and line, the good labs are taught, and a save reloads one', async () => {
   const labs = tempFolder({
     'good/lab.ts': labThat(REPORTS),
     'misspelt/lab.ts': labThat('host.report({ isHere true });'),

@@ -36,14 +36,14 @@ test.for([
   ['an empty Raft', { 'raft.ts': '' }, /no code/],
   ['Raft’s starter', { 'raft.ts': raftStarter }, /handed out/],
   ['the CRDTs’ starter', { 'crdt.ts': crdtStarter }, /handed out/],
-] as const)('GRADER-11 there are no marks for %s, and the report says why', async ([, files, why]) => {
+] as const)('there are no marks for %s, and the report says why', async ([, files, why]) => {
   const out = join(tempFolder(), 'results.json');
   expect(await grade([tempFolder(files), '--gradescope', out])).toBe(0);
   const { tests } = JSON.parse(readFileSync(out, 'utf8')) as GradescopeResults;
   expect([Math.max(...tests.map(({ score }) => score)), tests[0]!.output]).toEqual([0, expect.stringMatching(why)]);
 });
 
-test('GRADER-11 in every lab, one changed statement is work', async () => {
+test('in every lab, one changed statement is work', async () => {
   for (const { name } of EXERCISE_LABS) {
     const [{ task } = expect.unreachable()] = await matchWithTasks(
       [{ name, solutions: [], problem: null }],
@@ -57,7 +57,7 @@ test('GRADER-11 in every lab, one changed statement is work', async () => {
   }
 });
 
-test('GRADER-12 wrong arguments get a sentence', async () => {
+test('wrong arguments get a sentence', async () => {
   const folder = tempFolder({ 'anna.ts': '' });
   const belowFile = join(folder, 'anna.ts', 'below');
   const mistakes = [

@@ -23,7 +23,7 @@ const server = await startTestServer();
 afterAll(() => server.stop());
 const at = { port: Number(new URL(server.origin).port) };
 
-test('SIG-65 what it is told wrongly it says in a sentence, and what it cannot have', async () => {
+test('what it is told wrongly it says in a sentence, and what it cannot have', async () => {
   expect(await wrong).toEqual({
     exitCode: 2,
     said: "Unknown option '--prot'. The options are --port N, --host H, --data DIR, --labs DIR and --allowed-hosts NAMES.\n",
@@ -44,7 +44,7 @@ test('SIG-64 a data directory has one server', async () => {
   );
 });
 
-test('SIG-65 options win over the environment, and both are checked', () => {
+test('options win over the environment, and both are checked', () => {
   const environment = { PORT: '5000', HOST: 'there', NETSPLIT_DATA: 'here', ALLOWED_HOSTS: 'a.example, B.example' };
   const asked = { ports: [5000], host: 'there', data: 'here', allowedHosts: ['a.example', 'b.example'] };
   expect(parseStartOptions([], environment)).toEqual(asked);
@@ -94,7 +94,7 @@ test('SIG-60 killed in the middle of changes, it comes back with every one that 
   }
 });
 
-test('SIG-66 asked to end, it tells the tabs and exits by itself, even with sockets that hang', async () => {
+test('asked to end, it tells the tabs and exits by itself, even with sockets that hang', async () => {
   const { a, b, c } = await classroom(at);
   for (const each of [b, c]) freeze(each);
   const closed = a.closed();

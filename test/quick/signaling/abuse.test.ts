@@ -23,7 +23,7 @@ import {
 
 /** Broken and hostile tabs, which nobody else may notice. */
 
-test('SIG-31 a flood is refused by name, then cut off, and nobody else notices', async () => {
+test('a flood is refused by name, then cut off, and nobody else notices', async () => {
   const BURST = 200;
   const server = await serve({ limits: { socketRate: { burst: BURST, perSecond: 0 } } });
   const { a, b } = await classroom(server);
@@ -38,7 +38,7 @@ test('SIG-31 a flood is refused by name, then cut off, and nobody else notices',
   expect(b.heard.member).toMatchObject([{ id: a.id, present: false }]);
 });
 
-test('SIG-32 SIG-36 what is too large closes the socket; only a teacher’s page may send the largest change', async () => {
+test('what is too large closes the socket; only a teacher’s page may send the largest change', async () => {
   const server = await serve({ limits: { socketRate: UNLIMITED } });
   const { code, key, teacher, a, b } = await classroom(server);
   const large = (characters: number) => ({
@@ -83,7 +83,7 @@ test('SIG-37 silent connections keep nobody out, and only they are closed', asyn
   expect(silent.at(-1)!.destroyed).toBe(false);
 });
 
-test('SIG-33 a tab that does not read is cut off before it costs much memory', async () => {
+test('a tab that does not read is cut off before it costs much memory', async () => {
   const server = await serve({ limits: { socketRate: UNLIMITED, backlogBytes: 1_000_000, byteRate: UNLIMITED } });
   const { a, b, c } = await classroom(server);
   freeze(b);
@@ -98,7 +98,7 @@ test('SIG-33 a tab that does not read is cut off before it costs much memory', a
   expect(c.heard.member).toMatchObject([{ id: b.id, present: false }]);
 });
 
-test('SIG-34 a missing reply, further arguments and unknown events are refused, and harm nothing', async () => {
+test('a missing reply, further arguments and unknown events are refused, and harm nothing', async () => {
   const server = await serve();
   const { code, a } = await classroom(server);
   const unanswered: [string, ...unknown[]][] = [

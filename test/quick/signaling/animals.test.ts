@@ -8,14 +8,14 @@ function seat(count: number) {
   return tabs;
 }
 
-test('SIG-84 in a lecture, faces repeat evenly, and names don’t repeat', () => {
+test('in a lecture, faces repeat evenly, and names don’t repeat', () => {
   const animals = seat(150).map(({ animal }) => animal);
   expect(animals.map(({ face }) => face)).toEqual([...FACES, ...FACES, ...FACES, ...FACES].slice(0, 150));
   expect(new Set(animals.map(({ name }) => name)).size).toBe(150);
   expect(animals.filter(({ face, name }) => !name.startsWith(face) || !isDefaultName(name))).toEqual([]);
 });
 
-test('SIG-84 the face of a tab that has left is only dealt again when no other is free', () => {
+test('the face of a tab that has left is only dealt again when no other is free', () => {
   const afterSecondLeft = (count: number) =>
     dealAnimal(
       seat(count).map((tab, nth) => (nth === 1 ? { ...tab, seatedAs: null } : tab)),
@@ -24,11 +24,11 @@ test('SIG-84 the face of a tab that has left is only dealt again when no other i
   expect([afterSecondLeft(3), afterSecondLeft(FACES.length)]).toEqual([FACES[3], FACES[1]]);
 });
 
-test('SIG-84 a default name gives way to one that a student has typed', () => {
+test('a default name gives way to one that a student has typed', () => {
   expect(dealAnimal([], ['fox'])).toEqual({ face: 'Fox', name: 'Fox 2' });
 });
 
-test('SIG-84 if only the face of a tab that has just left is free, its name is still kept for it', () => {
+test('if only the face of a tab that has just left is free, its name is still kept for it', () => {
   const [fox, ...others] = seat(FACES.length);
   expect(dealAnimal([...others, { ...fox!, seatedAs: null }], [])).toEqual({ face: 'Fox', name: 'Fox 2' });
 });

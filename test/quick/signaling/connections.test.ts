@@ -140,7 +140,7 @@ test('SIG-35 a ping now and then is answered, and a message may come byte by byt
   expect(await entered).toMatchObject([{ ok: true }]);
 });
 
-describe('SIG-30 a request that never ends is closed:', () => {
+describe('a request that never ends is closed:', () => {
   test.each<[string, (slow: RawTab) => string, string]>([
     ['silence', () => '', ''],
     ['endless headers', () => 'GET / HTTP/1.1\r\n', 'A: b\r\n'],
@@ -158,7 +158,7 @@ describe('SIG-30 a request that never ends is closed:', () => {
   });
 });
 
-describe('SIG-39 a room goes on', () => {
+describe('a room goes on', () => {
   test('if one of several changes throws halfway, and keeps nothing of that one', async () => {
     const own = await serve();
     const { teacher, a, b } = await classroom(own);
@@ -198,7 +198,7 @@ describe('SIG-39 a room goes on', () => {
   });
 });
 
-describe('SIG-33 bytes', () => {
+describe('bytes', () => {
   const limits = { socketRate: UNLIMITED, workRate: UNLIMITED, byteRate: UNLIMITED };
 
   test('that wait for a tab count, however few packets they are', async () => {
@@ -249,7 +249,7 @@ describe('SIG-33 bytes', () => {
   });
 });
 
-test('SIG-33 a tab that was dropped comes back by itself', async () => {
+test('a tab that was dropped comes back by itself', async () => {
   const own = await serve({ limits: { backlogBytes: 10_000 } });
   const { code, teacher } = await classroom(own);
   vi.stubGlobal('location', { protocol: 'http:', host: `127.0.0.1:${own.port}` });

@@ -99,7 +99,7 @@ test('a lecture enters at once from one address, and each tab gets one delta for
   }
 });
 
-test('SIG-4 the same tab over a newer socket takes its seat; the older hears why and is closed', async () => {
+test('the same tab over a newer socket takes its seat; the older hears why and is closed', async () => {
   const own = await serve({ limits: { answerWithinMs: 20 } });
   const { code, a, b } = await classroom(own);
   const closed = a.closed();
@@ -111,7 +111,7 @@ test('SIG-4 the same tab over a newer socket takes its seat; the older hears why
   expect(b.heard.gone).toEqual([]);
 });
 
-test('SIG-4 a copy of a tab that lives is refused, and nobody hears of it', async () => {
+test('a copy of a tab that lives is refused, and nobody hears of it', async () => {
   const { code, a, b } = await classroom(server);
   a.socket.on('there', (reply: () => void) => reply());
   expect(verdict(await tab(server, a).enter(code, { incarnation: 2 }))).toBe('id-taken');
@@ -123,21 +123,21 @@ test.each([
   ['its own', 2, 'ok'],
   ['a later', 3, 'ok'],
   ['an earlier', 1, 'id-taken'],
-])('SIG-4 a tab that takes over in %s incarnation', async (_which, incarnation, expected) => {
+])('a tab that takes over in %s incarnation', async (_which, incarnation, expected) => {
   const { code, a } = await classroom(server);
   await a.enter(code, { incarnation: 2 });
   a.socket.on('there', (reply: () => void) => reply());
   expect(verdict(await tab(server, a).enter(code, { incarnation, takesOver: true }))).toBe(expected);
 });
 
-test('SIG-4 whoever is asked for its seat and goes has left it', async () => {
+test('whoever is asked for its seat and goes has left it', async () => {
   const own = await serve({ limits: { answerWithinMs: 60_000 } });
   const { code, a } = await classroom(own);
   a.socket.on('there', () => a.socket.disconnect());
   expect(verdict(await tab(own, a).enter(code))).toBe('ok');
 });
 
-test('SIG-4 a socket may enter again, and leaves its seat when it enters as another node', async () => {
+test('a socket may enter again, and leaves its seat when it enters as another node', async () => {
   const { code, a, b } = await classroom(server);
   const twice = await Promise.all([a.enter(code), a.enter(code, { name: 'Lynx' })]);
   expect(twice.map(verdict)).toEqual(['ok', 'ok']);
@@ -148,7 +148,7 @@ test('SIG-4 a socket may enter again, and leaves its seat when it enters as anot
   expect(b.heard.gone).toEqual([a.id]);
 });
 
-test('SIG-5 a lost socket shows as away, then as expired; SIG-8 its node can be removed even then', async () => {
+test('a lost socket shows as away, then as expired; SIG-8 its node can be removed even then', async () => {
   const { code, teacher, a, b } = await classroom(server);
   const away = b.next('member');
   a.socket.disconnect();
@@ -167,14 +167,14 @@ test('SIG-5 a lost socket shows as away, then as expired; SIG-8 its node can be 
   expect(await tab(server).enter(code)).toMatchObject({ removed: [a.id] });
 });
 
-test('SIG-5 a tab that says goodbye is gone at once', async () => {
+test('a tab that says goodbye is gone at once', async () => {
   const { a, b } = await classroom(server);
   a.socket.emit('leave');
   await settled(a, b);
   expect(b.heard.gone).toEqual([a.id]);
 });
 
-test('SIG-30 a socket that does not enter is closed', async () => {
+test('a socket that does not enter is closed', async () => {
   const { a } = await classroom(server);
   const idle = tab(server);
   await settled(idle);
@@ -195,7 +195,7 @@ test('what a tab says of itself reaches the others alone, and only if it is news
   expect(verdict(await tab(server).ask('present', news))).toBe('not-entered');
 });
 
-test('SIG-17 a taken name gets a number at the door, and is refused later; nobody is called like the teacher', async () => {
+test('a taken name gets a number at the door, and is refused later; nobody is called like the teacher', async () => {
   const { code, a, b } = await classroom(server);
   const newcomer = tab(server);
   const nameOf = async (wanted: string) => {

@@ -40,7 +40,7 @@ test('SIG-70 a change reaches everyone in the room, and whoever enters later; no
   });
 });
 
-test('SIG-76 a wall travels as two lists', async () => {
+test('a wall travels as two lists', async () => {
   const { teacher, a, b, c } = await classroom(server);
   await teacher.change({ do: 'partition', groups: [[a.id], [b.id, c.id]], style: 'cut' });
   await settled(a);
@@ -136,7 +136,7 @@ describe('SIG-75 a lesson', () => {
     expect(tabs.map(({ roomState }) => roomState.plan)).toEqual([undefined, undefined, undefined, undefined, plan]);
   });
 
-  test('SIG-76 sends a round’s groups once, however many steps it has', async () => {
+  test('sends a round’s groups once, however many steps it has', async () => {
     const { teacher, a } = await classroom(server);
     const lab = { phase: 'play', groups: [[a.id]] };
     for (const step of [0, 1]) await teacher.openLab({ ...lab, step });
@@ -145,7 +145,7 @@ describe('SIG-75 a lesson', () => {
     expect(a.roomState.lesson.activity).toMatchObject({ ...lab, step: 1 });
   });
 
-  test('SIG-76 sends a result once, and next to nothing for another slide', async () => {
+  test('sends a result once, and next to nothing for another slide', async () => {
     const { teacher, a } = await classroom(server);
     const lab = { phase: 'result', groups: [[a.id]] };
     const result = { ...NO_RESULT, result: 'The traitor has won.' };

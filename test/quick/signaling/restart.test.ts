@@ -9,7 +9,7 @@ import { classroom, makeFolder, openRoom, serve, tab, verdict } from '../../supp
 
 const DAY_MS = 24 * 3_600_000;
 
-test('SIG-7 a class comes back to its locked and full room, with all that was laid upon it', async () => {
+test('a class comes back to its locked and full room, with all that was laid upon it', async () => {
   const data = await makeFolder();
   const first = await serve({ data });
   const { code, key, teacher, a, b, c } = await classroom(first);
@@ -30,7 +30,7 @@ test('SIG-7 a class comes back to its locked and full room, with all that was la
   for (const each of [a, b, c]) expect(verdict(await tab(second, each).enter(code))).toBe('ok');
 });
 
-test('SIG-61 the printed room stays the same, and is a new one once it was ended', async () => {
+test('the printed room stays the same, and is a new one once it was ended', async () => {
   const data = await makeFolder();
   const printed = async (mayEnd = false) => {
     const server = await serve({ data });
@@ -81,7 +81,7 @@ async function printedCode(server: Awaited<ReturnType<typeof serve>>): Promise<R
   return /r\/(\w+)\/teach/.exec((await server.defaultRoomLinks()).teachUrl)![1] as RoomCode;
 }
 
-test('SIG-68 a room in another format is reported and stays as it is, and the server prints a new one', async () => {
+test('a room in another format is reported and stays as it is, and the server prints a new one', async () => {
   const data = await makeFolder();
   const first = await serve({ data });
   const code = await printedCode(first);
@@ -100,7 +100,7 @@ test('SIG-68 a room in another format is reported and stays as it is, and the se
   expect(await readFile(file, 'utf8')).toBe(JSON.stringify(other));
 });
 
-test('SIG-69 a page of another version is told to reload, whatever else it sends', async () => {
+test('a page of another version is told to reload, whatever else it sends', async () => {
   const server = await serve();
   const { code } = await openRoom(server);
   for (const more of [{ version: undefined }, { version: SIGNALING_VERSION + 1, room: undefined }])
@@ -109,7 +109,7 @@ test('SIG-69 a page of another version is told to reload, whatever else it sends
     });
 });
 
-test('SIG-63 a room that nobody used for thirty days is forgotten', async () => {
+test('a room that nobody used for thirty days is forgotten', async () => {
   const data = await makeFolder();
   const first = await serve({ data, clock: () => 100 * DAY_MS });
   const { code } = await openRoom(first);

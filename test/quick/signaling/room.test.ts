@@ -40,7 +40,7 @@ function makeRoom(stored: StoredRoom = newRoom('ACDEFG' as RoomCode, '0'.repeat(
 }
 
 describe('who comes in', () => {
-  test('SIG-84 once all faces have been used, a newcomer gets that of the tab that left first', () => {
+  test('once all faces have been used, a newcomer gets that of the tab that left first', () => {
     const { room, enter, leave } = makeRoom();
     for (const index of FACES.keys()) enter(index);
     leave(5);
@@ -57,7 +57,7 @@ describe('who comes in', () => {
     expect([enter(4), enter(3)]).toEqual(['room-full', 'ok']);
   });
 
-  test('SIG-2 observers need the teacher’s key; SIG-15 or the leave to look from above, on seats of their own', () => {
+  test('SIG-2 observers need the teacher’s key, or the teacher’s leave to watch, on seats of their own', () => {
     const { room, enter, lose } = makeRoom();
     expect(enter(1, onlooker)).toBe('god-view-off');
     expect(enter(1, { ...onlooker, keyCheck: 'wrong' })).toBe('wrong-key');
@@ -74,7 +74,7 @@ describe('who comes in', () => {
     expect(room.departedIds).toEqual([3, 50].map(testNodeId));
   });
 
-  test('SIG-15 who comes back with the key is no onlooker any longer; once it is not allowed, only onlookers go', () => {
+  test('who comes back with the key is no onlooker any longer; once it is not allowed, only onlookers go', () => {
     const { room, enter, restart } = makeRoom();
     room.applySettings({ godView: true });
     for (const index of [1, 2]) enter(index, onlooker);
@@ -104,7 +104,7 @@ describe('who comes in', () => {
     expect(enter(1)).toBe('ok');
   });
 
-  test('SIG-5 a lost socket keeps its seat for the grace; SIG-7 so does everyone after a restart', () => {
+  test('a lost socket keeps its seat for the grace; so does everyone after a restart', () => {
     const { room, enter, lose, restart } = makeRoom();
     room.applySettings({ capacity: 1 });
     enter(1);
@@ -124,7 +124,7 @@ describe('who comes in', () => {
     expect([room.departedIds, enter(2)]).toEqual([[], 'ok']);
   });
 
-  test('SIG-5 a sleeper keeps its seat for half an hour, unless the room is full or the teacher’s page has gone', () => {
+  test('a sleeper keeps its seat for half an hour, unless the room is full or the teacher’s page has gone', () => {
     const { room, enter, lose } = makeRoom();
     for (const index of [1, 2, 3]) enter(index);
     enter(50, teacher);
@@ -143,7 +143,7 @@ describe('who comes in', () => {
     expect(room.expiredSeatIds(GRACE)).toEqual(both);
   });
 
-  test('SIG-16 a node that no teacher’s page is linked to makes way for a newcomer, and nobody makes way for it', () => {
+  test('a node that no teacher’s page is linked to makes way for a newcomer, and nobody makes way for it', () => {
     const { room, enter, lose } = makeRoom();
     const say = (page: number, ...unlinked: number[]) =>
       room.updateMember(testNodeId(page), { unlinked: unlinked.map(testNodeId) });
@@ -201,7 +201,7 @@ describe('who comes in', () => {
     expect([enter(1), enter(1, onlooker), enter(1)]).toEqual(['room-locked', 'ok', 'room-locked']);
   });
 
-  test('SIG-8 a removed id stays out, SIG-9 an ended room ended, over a restart too', () => {
+  test('SIG-8 a removed id stays out, an ended room ended, over a restart too', () => {
     const { room, enter, restart } = makeRoom();
     for (const index of [1, 2, 3, 4]) enter(index);
     room.remove(testNodeId(1));
@@ -253,7 +253,7 @@ describe('who comes in', () => {
   });
 });
 
-describe('SIG-20 signals of one attempt', () => {
+describe('signals of one attempt', () => {
   const [low, high] = [testNodeId(1), testNodeId(2)];
   const call = (attempts: LinkAttempts, nonce: string, type: 'offer' | 'candidate') =>
     attempts.admitSignal(low, high, nonce, type);

@@ -7,7 +7,7 @@ import { MAX_ROOM_CAPACITY } from '#src/node/room-size.ts';
 import { until } from '../../support/until.ts';
 import { intruder, openRoom, serve, settled, stranger, tab, verdict } from '../../support/server/signaling.ts';
 
-/** SIG-37 and SIG-38: when a pool is full, its largest holder gives way. */
+/** SIG-37: when a pool is full, its largest holder gives way. */
 
 const from = (address: string) => ({ 'x-forwarded-for': address });
 
@@ -103,7 +103,7 @@ describe('SIG-37 sockets', () => {
   });
 });
 
-describe('SIG-38 rooms', () => {
+describe('rooms', () => {
   test('are counted for a whole IPv6 network', async () => {
     const server = await serve({ behindProxy: true, limits: { roomsPerAddress: { burst: 2, perSecond: 0 } } });
     const made = [];

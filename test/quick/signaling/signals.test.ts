@@ -16,7 +16,7 @@ const CANDIDATE = {
   },
 };
 
-test('SIG-20 signals of one attempt arrive in order, with the true sender, and nothing else in them', async () => {
+test('signals of one attempt arrive in order, with the true sender, and nothing else in them', async () => {
   const { a, b } = await classroom(server);
   a.signal(b, 'a1', { ...OFFER, extra: 'x' });
   a.signal(b, 'a1', CANDIDATE);
@@ -30,12 +30,11 @@ test('SIG-20 signals of one attempt arrive in order, with the true sender, and n
   expect(a.heard.signal).toEqual([{ from: b.id, nonce: 'a1', signal: ANSWER }]);
 });
 
-test.each<[string, string, (own: Tab, other: Tab) => unknown]>([
-  ['SIG-23', 'not-you', (_a, b) => ({ to: b.id, nonce: 'a', signal: OFFER, from: b.id })],
-  ['SIG-23', 'unknown-node', () => ({ to: '0000000000', nonce: 'a', signal: OFFER })],
-  ['SIG-20', 'stale-nonce', (_a, b) => ({ to: b.id, nonce: 'old', signal: ANSWER })],
+test.each<[string, (own: Tab, other: Tab) => unknown]>([
+  ['not-you', (_a, b) => ({ to: b.id, nonce: 'a', signal: OFFER, from: b.id })],
+  ['unknown-node', () => ({ to: '0000000000', nonce: 'a', signal: OFFER })],
+  ['stale-nonce', (_a, b) => ({ to: b.id, nonce: 'old', signal: ANSWER })],
   [
-    'SIG-32',
     'too-large',
     (_a, b) => ({
       to: b.id,
@@ -43,10 +42,10 @@ test.each<[string, string, (own: Tab, other: Tab) => unknown]>([
       signal: { ...OFFER, sdp: 'x'.repeat(MAX_SDP_LENGTH + 1) },
     }),
   ],
-  ['SIG-34', 'bad-message', (_a, b) => ({ to: b.id, nonce: 'A!', signal: OFFER })],
-  ['SIG-34', 'bad-message', (_a, b) => ({ to: b.id, nonce: 'a', signal: { type: 'poke' } })],
-  ['SIG-34', 'bad-message', () => null],
-])('%s %s comes back as `refused`, and nothing arrives', async (_rule, why, make) => {
+  ['bad-message', (_a, b) => ({ to: b.id, nonce: 'A!', signal: OFFER })],
+  ['bad-message', (_a, b) => ({ to: b.id, nonce: 'a', signal: { type: 'poke' } })],
+  ['bad-message', () => null],
+])('SIG-23 %s comes back as `refused`, and nothing arrives', async (why, make) => {
   const { a, b } = await classroom(server);
   b.signal(a, 'new');
   await settled(b);
@@ -74,7 +73,7 @@ test('the burst of a full mesh of 60 passes', async () => {
   expect([b.heard.signal.length, a.refusals()]).toEqual([59 * 8, []]);
 });
 
-test('SIG-73 between two nodes that are cut off both ways no signal passes, until it heals', async () => {
+test('between two nodes that are cut off both ways no signal passes, until it heals', async () => {
   const { teacher, a, b, c } = await classroom(server);
   const halves = { do: 'partition', groups: [[a.id], [b.id]] };
   // The server only stops signals if both directions are cut. The mesh deals with black holes and one-way

@@ -109,7 +109,7 @@ describe.for([
   const title = (what: string) => (excuse === null ? what : `${what} (skipped: ${excuse})`);
   const check = test.skipIf(excuse !== null);
 
-  check(title('SIG-68 neither reads nor replaces a room in another format'), async () => {
+  check(title('neither reads nor replaces a room in another format'), async () => {
     const open = await makeOpen();
     const room = makeRoom();
     const { record, ...rest } = room.toStored();
@@ -218,7 +218,7 @@ describe('SIG-60 a disk', () => {
 describe.for([
   ['disk', aDisk, null],
   ['Redis', async () => onRedis, noRedis],
-] as const)('SIG-38 a full %s', ([, makeOpen, excuse]) => {
+] as const)('a full %s', ([, makeOpen, excuse]) => {
   const title = `deletes a room that has ended, and no other${excuse === null ? '' : ` (skipped: ${excuse})`}`;
   test.skipIf(excuse !== null)(title, async () => {
     if (noRedis === null) redis.ask('FLUSHALL');
@@ -281,7 +281,7 @@ describe.skipIf(noRedis !== null)(
 );
 
 describe.skipIf(noRedis !== null)(
-  `SIG-82 a Redis that cannot be used${noRedis === null ? '' : ` (skipped: ${noRedis})`}`,
+  `a Redis that cannot be used${noRedis === null ? '' : ` (skipped: ${noRedis})`}`,
   () => {
     const opening = (url: string) => openRedisStore({ url, limits: DEFAULT_LIMITS, reportProblem: () => undefined });
 

@@ -80,7 +80,7 @@ test('PULL-1 only a node of the room pulls, and only the plug of another node th
   expect(await pulled()).toEqual([]);
 });
 
-test('PULL-2 everybody is told who did it, whatever the puller claims, and the plug goes back in by itself', async () => {
+test('everybody is told who did it, whatever the puller claims, and the plug goes back in by itself', async () => {
   const { a, b, c, currentState, pass, pulled } = await classOf(3);
   const { editedIn } = await currentState();
   expect(verdict(await a.ask('unplug', { id: b.id, by: c.id, byName: 'Node 2', at: 1e15 }))).toBe('ok');
@@ -98,7 +98,7 @@ test('PULL-2 everybody is told who did it, whatever the puller claims, and the p
   expect(await currentState()).toMatchObject({ editedIn });
 });
 
-test('PULL-3 a node rests after each pull, and is left alone after a few, however many gang up on it', async () => {
+test('a node rests after each pull, and is left alone after a few, however many gang up on it', async () => {
   const { nodes, a: victim, pass } = await classOf(MAX_PULLS_PER_VICTIM + 2);
   const [first, second] = nodes.slice(1) as [Tab, Tab];
   expect(await pull(first, victim)).toBe('ok');
@@ -119,7 +119,7 @@ test('PULL-3 a node rests after each pull, and is left alone after a few, howeve
   expect(await pull(nodes.at(-1)!, victim)).toBe('ok');
 });
 
-test('PULL-4 a student waits between two pulls, and gains nothing by a reload or a new tab', async () => {
+test('a student waits between two pulls, and gains nothing by a reload or a new tab', async () => {
   const { server, code, nodes, a, b, c, pass } = await classOf(12);
   const answers = await Promise.all(nodes.slice(1).map((victim) => pull(a, victim)));
   expect(answers.filter((answer) => answer === 'ok')).toHaveLength(1);
@@ -145,7 +145,7 @@ test.each([
   [5, 1],
   [6, 2],
   [24, MAX_PULLED_AT_ONCE],
-])('PULL-5 if all of %i nodes pull at once, %i plugs come out', async (size, expected) => {
+])('if all of %i nodes pull at once, %i plugs come out', async (size, expected) => {
   const { nodes, pulled } = await classOf(size);
   const answers = await Promise.all(nodes.map((node, i) => pull(node, nodes[(i + 1) % size]!)));
   expect(await pulled()).toHaveLength(expected);
@@ -154,7 +154,7 @@ test.each([
   expect(new Set(refusals)).toMatchSnapshot();
 });
 
-test('PULL-6 healing and opening a lab put all plugs back, but the limits stay', async () => {
+test('healing and opening a lab put all plugs back, but the limits stay', async () => {
   const { teacher, a, b, c, pulled, pass } = await classOf(3);
   await pull(a, b);
   await teacher.change({ do: 'heal' });
@@ -169,7 +169,7 @@ test('PULL-6 healing and opening a lab put all plugs back, but the limits stay',
   expect(await pull(a, b)).toBe('ok');
 });
 
-test('PULL-7 a pull and its limits outlast a restart of the server', async () => {
+test('a pull and its limits outlast a restart of the server', async () => {
   const { server, options, code, a, b, c } = await classOf(6);
   await pull(a, b);
   await server.close();

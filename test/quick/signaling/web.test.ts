@@ -164,7 +164,7 @@ test('SIG-51 every answer allows only this server; a strange Host adds nothing t
 });
 
 describe('rooms over HTTP', () => {
-  test('a room is made with its code, its key and its addresses; SIG-55 of the name under which the page was opened', async () => {
+  test('a room is made with its code, its key and its addresses; of the name under which the page was opened', async () => {
     const host = `class.example:${server.port}`;
     for (const [headers, origin] of [
       [{}, server.urls[0]],
@@ -191,7 +191,7 @@ describe('rooms over HTTP', () => {
     expect([unknown.status, JSON.parse(unknown.body)]).toMatchObject([404, { code: 'unknown-room' }]);
   });
 
-  test('SIG-33 one address makes so many, and the server holds so many; an ended one makes way', async () => {
+  test('one address makes so many, and the server holds so many; an ended one makes way', async () => {
     const limits = { rooms: 2, roomsPerAddress: { burst: 4, perSecond: 0 } };
     const own = await serve({ limits });
     const make = async () => (await fetch(`http://127.0.0.1:${own.port}/rooms`, { method: 'POST' })).status;
@@ -206,7 +206,7 @@ describe('rooms over HTTP', () => {
   });
 });
 
-test('SIG-38 somebody who joins a room that has made way hears that it has ended', async () => {
+test('somebody who joins a room that has made way hears that it has ended', async () => {
   const own = await serve({ limits: { rooms: 1 } });
   const first = await openRoom(own);
   // The server now has the room in its memory.
@@ -216,7 +216,7 @@ test('SIG-38 somebody who joins a room that has made way hears that it has ended
   expect(verdict(await tab(own).enter(first.code))).toBe('room-ended');
 });
 
-test('SIG-53 the server says how it is, and no path becomes a label', async () => {
+test('the server says how it is, and no path becomes a label', async () => {
   const own = await serve({ version: '1.2.3' });
   const ask = async (path: string) => (await fetch(`http://127.0.0.1:${own.port}${path}`)).text();
   await tab(own).enter((await openRoom(own)).code);
@@ -287,7 +287,7 @@ describe('SIG-56 the name under which a browser uses the server', () => {
   });
 });
 
-describe('SIG-55 the address that is handed out', () => {
+describe('the address that is handed out', () => {
   const address = (address: string, family = 'IPv4') =>
     ({ address, family, internal: address.startsWith('127.') }) as NetworkInterfaceInfo;
 

@@ -60,3 +60,14 @@ test('each name on the architecture’s walks through the code is declared in it
   expect(stops.length).toBeGreaterThan(0);
   expect(stale.map(([stop]) => stop.trim())).toEqual([]);
 });
+
+/** An invariant's number, such as RAFT-2. Encodings and hashes only look like one. */
+const NUMBER = /\b(?!UTF|CRC|SHA)[A-Z]{3,}(?:-PROJECT)?-\d+\b/g;
+
+test('every number that is cited belongs to an invariant in a list', () => {
+  const text = FILES.filter((file) => /\.(md|ts|svelte|txt)$/.test(file))
+    .map(textOf)
+    .join('\n');
+  const listed = new Set(text.match(new RegExp(`(?<=^( \\* )?- (\\*\\*)?)${NUMBER.source}`, 'gm')));
+  expect([...new Set(text.match(NUMBER))].filter((number) => !listed.has(number))).toEqual([]);
+});

@@ -50,7 +50,7 @@ describe('any text of the live class is only text', () => {
   });
   afterAll(() => classroom?.close());
 
-  step('VIEW-11 thousands of marks reach every board, but no page piles them up', async () => {
+  step('thousands of marks reach every board, but no page piles them up', async () => {
     const pile = `Z${'\u0301\u0316'.repeat(1_500)}`;
     await note(writer).fill(`Hello ${pile} there`);
     await reader.until(
@@ -66,7 +66,7 @@ describe('any text of the live class is only text', () => {
     for (const page of [reader.page, projector]) expect(await page.locator('body').innerText()).not.toMatch(PILE);
   });
 
-  step('VIEW-13 engines that throw lose their results, and the projector and the playground say so', async () => {
+  step('engines that throw lose their results, and the projector and the playground say so', async () => {
     await projector.evaluate(breakLibraries);
     await beginText(projector);
     await expect.poll(() => note(writer).inputValue(), PATIENT).toBe('');
@@ -87,7 +87,7 @@ describe('any text of the live class is only text', () => {
     await playground.close();
   });
 
-  step('VIEW-12 an author who has left keeps their name, on the projector and in the recording', async () => {
+  step('an author who has left keeps their name, on the projector and in the recording', async () => {
     const { name } = await writer.call('self');
     await writer.page.goto('about:blank');
     await until(async () => (await teacher.observe()).nodes.length === 1, { what: 'the author to have left' });

@@ -79,7 +79,7 @@ describe('pages without a class', () => {
     ['/puzzles#two-generals', BROKEN.puzzle, 'main', 'figure'],
     ['/merge', BROKEN.copies, 'main', 'textarea'],
     ['/write/build-raft', BROKEN.results, 'section.test-results', 'span.number'],
-  ])('PAGE-1 at %s, a notice replaces %s, and the error is reported', async (path, name, place, selector) => {
+  ])('at %s, a notice replaces %s, and the error is reported', async (path, name, place, selector) => {
     const { page, errors } = await open(path, selector);
     await noticeIn(page.locator(place)).waitFor();
     await page.getByRole('banner').waitFor();
@@ -87,12 +87,12 @@ describe('pages without a class', () => {
     expect(errors).toEqual([BUG]);
   });
 
-  test('PAGE-1 a page that throws outside all of its parts doesn’t go blank', async () => {
+  test('a page that throws outside all of its parts doesn’t go blank', async () => {
     const { page } = await open('/learn', 'main');
     await mend(page.locator('body'), BROKEN.page, 'main');
   });
 
-  test('PAGE-1 PAGE-2 a replay plays without its diagram, and says when it can’t update', async () => {
+  test('a replay plays without its diagram, and says when it can’t update', async () => {
     const { page, errors } = await open('/replay', '.spacetime');
     const { events } = new TraceBuilder()
       .did(testNodeId(0), 0, { type: 'start' })
@@ -134,7 +134,7 @@ describe('a class', () => {
     await teacher.watches(3);
   });
 
-  step('PAGE-1 a part that throws when a classmate arrives leaves the phone a node', async () => {
+  step('a part that throws when a classmate arrives leaves the phone a node', async () => {
     await ada.page.evaluate(breakPart, ['li', BUG] as const);
     const [newcomer] = (await classroom.join(1)) as [Student];
     const classmates = ada.page.getByRole('region', { name: STUDENT.classmates });
@@ -147,7 +147,7 @@ describe('a class', () => {
     expect(ada.errors.splice(0)).toEqual([`Error: ${BUG}`]);
   });
 
-  step('PAGE-1 a lab goes on while the projector can’t show its question, nor a phone its lesson', async () => {
+  step('a lab goes on while the projector can’t show its question, nor a phone its lesson', async () => {
     const [question, lesson] = ['[aria-labelledby=question]', '[aria-labelledby=lesson]'];
     await projector.evaluate(breakPart, [question, BUG] as const);
     await ada.page.evaluate(breakPart, [lesson, BUG] as const);

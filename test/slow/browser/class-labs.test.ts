@@ -103,7 +103,7 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
     await says('0 of 2');
   });
 
-  step('SIDES-1 a latecomer gets a side without bridging the wall, and their thing waits for Automerge', async () => {
+  step('a latecomer gets a side without bridging the wall, and their thing waits for Automerge', async () => {
     let letAutomergeCome!: () => void;
     await arrive(new Promise((resolve) => (letAutomergeCome = resolve)));
     const latecomer = pupils[4]!;

@@ -53,7 +53,7 @@ describe('a node whose browser keeps nothing', () => {
     await student.page.context().close();
   });
 
-  test('DISK-1 that closes its database in the background: the node goes on, and what it writes is kept', async () => {
+  test('that closes its database in the background: the node goes on, and what it writes is kept', async () => {
     const phone = await Phone.in(classroom.browser);
     await phone.scan(classroom.joinUrl);
     const { student } = phone;

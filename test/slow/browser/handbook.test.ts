@@ -69,13 +69,10 @@ async function faultsOf(page: Page): Promise<string[]> {
   return faults;
 }
 
-test.for(['', GLOSSARY_PAGE, LIVE_PAGE, TERM_PAGE])(
-  'BOOK-2 /handbook/%s has no dead link and no barrier',
-  async (name) => {
-    const { page, errors } = await open(name);
-    expect([...(await faultsOf(page)), ...errors.take()]).toEqual([]);
-  },
-);
+test.for(['', GLOSSARY_PAGE, LIVE_PAGE, TERM_PAGE])('/handbook/%s has no dead link and no barrier', async (name) => {
+  const { page, errors } = await open(name);
+  expect([...(await faultsOf(page)), ...errors.take()]).toEqual([]);
+});
 
 test.for(
   sample(LABS, ({ isClassLab = false, variantOf, whyNoWhatIf }) => [
@@ -83,26 +80,23 @@ test.for(
     variantOf !== undefined,
     whyNoWhatIf !== undefined,
   ]),
-)(
-  'BOOK-2 BOOK-5 the page of $name has its slides, no dead link and no barrier, and prints on two pages',
-  async ({ name }) => {
-    const { page, errors } = await open(name);
-    await button(page, HANDBOOK_PAGE.saveFirstSlide).waitFor(PATIENT);
-    const working = words(page, PAGES.get(name)!.entry!.problem.parts[0]!.working);
-    expect(await working.isVisible()).toBe(false);
-    await words(page, HANDBOOK_PAGE.solution).click();
-    await working.waitFor();
-    const cutTexts = await page.locator('li > svg text').evaluateAll((texts) =>
-      texts.flatMap((text) => {
-        const [own, frame] = [text.getBoundingClientRect(), text.closest('svg')!.getBoundingClientRect()];
-        return own.right > frame.right || own.bottom > frame.bottom - 0.05 * frame.height ? text.textContent : [];
-      }),
-    );
-    expect([...cutTexts, ...(await faultsOf(page)), ...errors.take()]).toEqual([]);
-    const pdf = await page.pdf({ format: 'A4' });
-    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)!.length).toBeLessThanOrEqual(2);
-  },
-);
+)('the page of $name has its slides, no dead link and no barrier, and prints on two pages', async ({ name }) => {
+  const { page, errors } = await open(name);
+  await button(page, HANDBOOK_PAGE.saveFirstSlide).waitFor(PATIENT);
+  const working = words(page, PAGES.get(name)!.entry!.problem.parts[0]!.working);
+  expect(await working.isVisible()).toBe(false);
+  await words(page, HANDBOOK_PAGE.solution).click();
+  await working.waitFor();
+  const cutTexts = await page.locator('li > svg text').evaluateAll((texts) =>
+    texts.flatMap((text) => {
+      const [own, frame] = [text.getBoundingClientRect(), text.closest('svg')!.getBoundingClientRect()];
+      return own.right > frame.right || own.bottom > frame.bottom - 0.05 * frame.height ? text.textContent : [];
+    }),
+  );
+  expect([...cutTexts, ...(await faultsOf(page)), ...errors.take()]).toEqual([]);
+  const pdf = await page.pdf({ format: 'A4' });
+  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)!.length).toBeLessThanOrEqual(2);
+});
 
 test('a lecturer finds a lab by its word, saves a slide, and adds the lab to a plan', async () => {
   const { page } = await open();

@@ -103,7 +103,7 @@ describe('the teacher stays in charge of the projector', () => {
     await lacks(projector, 'stink');
   });
 
-  step('HIDE-4 a click on the mark shows those words again, and keys alone hide them', async () => {
+  step('a click on the mark shows those words again, and keys alone hide them', async () => {
     await choose(words(board(), '••• ••••••'), HIDING.showWords);
     await shows(kind, 'Our trip: Rome. You stink. Or Oslo!.');
     await words(board(), 'You stink.').waitFor();
@@ -115,7 +115,7 @@ describe('the teacher stays in charge of the projector', () => {
     await shows(kind, 'Our trip: Rome. ••• •••••• Or Oslo!.');
   });
 
-  step('WATCHED-7 the projector says who erased everything, and Restore brings it back for all', async () => {
+  step('the projector says who erased everything, and Restore brings it back for all', async () => {
     await note(rude).fill('');
     await shows(kind, '');
     await sees(projector, 'erasure-all', 'Eagle 7');
@@ -134,14 +134,14 @@ describe('the teacher stays in charge of the projector', () => {
     await lacks(projector, 'bozo');
   });
 
-  step('HIDE-4 the class’s panel lists what is hidden, and shows it again', async () => {
+  step('the class’s panel lists what is hidden, and shows it again', async () => {
     await projector.keyboard.press('c');
     await press(projector, HIDING.showAllOf('Eagle 7'));
     await expect.poll(() => note(kind).inputValue(), PATIENT).toContain('Go away, bozo');
     await teacher.callConsole('close', []);
   });
 
-  step('HIDE-5 a click on a name on the start page replaces it everywhere, until it’s shown again', async () => {
+  step('a click on a name on the start page replaces it everywhere, until it’s shown again', async () => {
     await rename('Poohead');
     await words(projector.getByRole('region', { name: START.whoIsHere }), 'Poohead').click();
     await press(projector, HIDING.hideName);
@@ -151,7 +151,7 @@ describe('the teacher stays in charge of the projector', () => {
     await words(kind.page, 'Poohead').first().waitFor({ state: 'attached' });
   });
 
-  step('HIDE-5 a Raft whose file is named after a hidden student is only ‘a student’s’', async () => {
+  step('a Raft whose file is named after a hidden student is only ‘a student’s’', async () => {
     await teacher.callConsole('choose', [{ raft: { by: 'Poohead-2', code: MODEL } }]);
     await sees(projector, 'student-raft', 'Poohead');
     await teacher.callConsole('hide', [rudeId]);
@@ -160,7 +160,7 @@ describe('the teacher stays in charge of the projector', () => {
     await teacher.callConsole('choose', [{ raft: null }]);
   });
 
-  step('HIDE-6 hiding a student after a round clears its result and the saved lesson', async () => {
+  step('hiding a student after a round clears its result and the saved lesson', async () => {
     await startLab(teacher, [kind, rude], 'one-story');
     // The saved lesson shows the board that most nodes had when the round ended, so all must have the new one.
     await stepEnds(teacher, 1);
@@ -190,7 +190,7 @@ describe('the teacher stays in charge of the projector', () => {
     expect([...kind.errors, ...rude.errors]).toEqual([]);
   });
 
-  step('HIDE-6 hidden names leave the saved lesson’s slides, and a ‘What if …?’ that is already open', async () => {
+  step('hidden names leave the saved lesson’s slides, and a ‘What if …?’ that is already open', async () => {
     // The projector announces a newcomer to screen readers.
     const newcomers = await classroom.join(1);
     await playLab(teacher, [kind, rude, ...newcomers], 'two-generals');

@@ -74,7 +74,7 @@ test('LEAD-1 a page goes on while the server’s replies are late, and the serve
   await teacher.watches(1);
 });
 
-test('LEAD-3 ‘Back’ only shows the question, and ‘Ask again’ asks it anew, which counts a latecomer', async () => {
+test('‘Back’ only shows the question, and ‘Ask again’ asks it anew, which counts a latecomer', async () => {
   const { page } = teacher;
   await open('rumours');
   await next();
@@ -101,7 +101,7 @@ const LAB_BATCHES = Array.from({ length: Math.ceil(ENDED_LABS.length / LABS_AT_O
 );
 
 test.for(LAB_BATCHES.map((labs) => [labs.join(', '), labs] as const))(
-  'LAB-14 no real page throws if a round is ended as soon as it has begun (%s)',
+  'no real page throws if a round is ended as soon as it has begun (%s)',
   { timeout: 300_000 },
   async ([, labs]) => {
     const [phone] = (await classroom.join(1)) as [Student];

@@ -37,7 +37,7 @@ const allHave = (count: number, some = students) =>
     ),
   );
 
-step('LIST-3 nine students unplug the middle column, and their replicas are what the bare libraries make', async () => {
+step('nine students unplug the middle column, and their replicas are what the bare libraries make', async () => {
   classroom = await Classroom.open();
   projector = (await Teacher.of(classroom)).page;
   students = await classroom.join(9, undefined, async (page) => {

@@ -110,7 +110,7 @@ async function write({ page }: Phone, word: string): Promise<void> {
   await expect.poll(() => note.inputValue(), PATIENT).toContain(word);
 }
 
-test('BROWSER-1 the oldest phone joins, and writes in a text that has its borders', async () => {
+test('the oldest phone joins, and writes in a text that has its borders', async () => {
   const phone = await oldestPhone();
   await phone.scan(classroom.joinUrl);
   await write(phone, 'old');
@@ -120,7 +120,7 @@ test('BROWSER-1 the oldest phone joins, and writes in a text that has its border
   expect(errorsOf(phone)).toEqual([]);
 });
 
-test('BROWSER-1 on a tablet that is as old, the live class has the height of the page', async () => {
+test('on a tablet that is as old, the live class has the height of the page', async () => {
   const phone = await oldestPhone();
   await phone.page.setViewportSize({ width: 1366, height: 700 });
   await phone.scan(classroom.joinUrl);
@@ -128,7 +128,7 @@ test('BROWSER-1 on a tablet that is as old, the live class has the height of the
   expect((await phone.page.locator('.lab').boundingBox())!.height).toBeGreaterThan(550);
 });
 
-test('BROWSER-1 an old phone’s colours follow the device, unless a theme is chosen in a menu that opens and closes', async () => {
+test('an old phone’s colours follow the device, unless a theme is chosen in a menu that opens and closes', async () => {
   const phone = await oldestPhone();
   const { page } = phone;
   await phone.scan(at('/merge'));
@@ -153,7 +153,7 @@ test('BROWSER-1 an old phone’s colours follow the device, unless a theme is ch
   expect(errorsOf(phone)).toEqual([]);
 });
 
-test('BROWSER-1 an old phone’s editor has its styles', async () => {
+test('an old phone’s editor has its styles', async () => {
   const phone = await oldestPhone();
   await phone.scan(at('/write/two-generals'));
   const scroller = phone.page.locator('.cm-scroller');
@@ -162,7 +162,7 @@ test('BROWSER-1 an old phone’s editor has its styles', async () => {
 });
 
 test.each(['the room', '/', '/check'])(
-  'BROWSER-2 an older browser is told what to do at %s, and runs nothing else',
+  'an older browser is told what to do at %s, and runs nothing else',
   async (place) => {
     const phone = await phoneWithout(
       ['toSorted', 'toReversed', 'toSpliced', 'with'].map((name) => `Array.prototype.${name}`),
@@ -176,7 +176,7 @@ test.each(['the room', '/', '/check'])(
   },
 );
 
-test.each(['the room', '/check'])('BROWSER-2 a phone in Lockdown Mode is told what to do at %s', async (place) => {
+test.each(['the room', '/check'])('a phone in Lockdown Mode is told what to do at %s', async (place) => {
   const phone = await phoneWithout([
     'RTCPeerConnection',
     'webkitRTCPeerConnection',
@@ -189,7 +189,7 @@ test.each(['the room', '/check'])('BROWSER-2 a phone in Lockdown Mode is told wh
   expect(phone.errors).toEqual([]);
 });
 
-test('BROWSER-3 without WebAssembly, a phone writes in the text, and its list goes without Automerge', async () => {
+test('without WebAssembly, a phone writes in the text, and its list goes without Automerge', async () => {
   const phone = await phoneWithout(['WebAssembly']);
   const downloads: string[] = [];
   phone.page.on('request', (request) => downloads.push(request.url()));

@@ -61,7 +61,7 @@ describe('students’ own code in a class', () => {
 
   // A round with a sandbox in each tab takes half a minute, so CI only plays the one with a reload.
   if (PLAYS_ALL)
-    test('WRITE-5 two students’ own code plays all-or-nothing with the others', async () => {
+    test('two students’ own code plays all-or-nothing with the others', async () => {
       await write(students.slice(0, 2), 'all-or-nothing', ['/**', '// mine\n/**']);
       await expectTwoAuthors(await playLab(teacher, students, 'all-or-nothing'));
       await teacher.callConsole('close', []);
@@ -78,7 +78,7 @@ describe('students’ own code in a class', () => {
       await teacher.callConsole('close', []);
     });
 
-  test('WRITE-5 two students’ own code plays two-kings with the others, also after a reload', async () => {
+  test('two students’ own code plays two-kings with the others, also after a reload', async () => {
     await write(students.slice(0, 2), 'two-kings', ['/**', '// mine\n/**']);
     await startLab(teacher, students, 'two-kings');
     const [author] = students as [Student];

@@ -13,7 +13,7 @@ import { addFiles, tempFolder } from '../../support/temp-folder.ts';
 
 const TEMPLATE = readFileSync(join(REPOSITORY, 'src/course/template/lab.ts'), 'utf8');
 
-test('CLI-6 after a save, every tab and worker has the new version of a lab, which is played to its slides', async () => {
+test('after a save, every tab and worker has the new version of a lab, which is played to its slides', async () => {
   const labs = tempFolder({ 'my-lab/lab.ts': TEMPLATE });
   const classroom = await Classroom.open({ server: { args: ['--labs', labs] } });
   onTestFinished(() => classroom.close());

@@ -36,7 +36,7 @@ function netsplit(cwd: string, ...args: string[]) {
   return spawnSync(NETSPLIT, args, { cwd, env: { PATH: process.env['PATH'] }, encoding: 'utf8' });
 }
 
-test('CLI-4 it brings no sources that it could build, and no tools for tests', () => {
+test('it brings no sources that it could build, and no tools for tests', () => {
   expect(readdirSync(join(installed, 'cli'))).toEqual(['dist']);
   expect(readdirSync(join(installed, 'client'))).toEqual(['dist']);
   // A lecturer's lab needs the kit's sources, and the type of a handbook entry.

@@ -122,7 +122,7 @@ steps:
     await evening.context().close();
   });
 
-  step('PLAN-2 in another room, the file opens, and a wrong one says which line and loses nothing', async () => {
+  step('in another room, the file opens, and a wrong one says which line and loses nothing', async () => {
     teacher = await Teacher.of(classroom);
     const { page } = teacher;
     [student] = (await classroom.join(1, undefined, async (tab) => {

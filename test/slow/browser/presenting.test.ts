@@ -69,7 +69,7 @@ describe('a lecturer teaches two labs with a clicker and a mouse', () => {
     await until(reach, { what: 'the tools' });
   });
 
-  step('SHOW-2 the keyboard reaches a tool that is away, and sees it', async () => {
+  step('the keyboard reaches a tool that is away, and sees it', async () => {
     await page.keyboard.press('Escape');
     await toolsGo();
     expect(await page.locator('aside').ariaSnapshot()).toContain(`button "${LAB.close}"`);
@@ -86,7 +86,7 @@ describe('a lecturer teaches two labs with a clicker and a mouse', () => {
     await nextButton(page, labTitle('two-generals')).waitFor();
   });
 
-  step('SHOW-3 the second window keeps its tools, and it and a reloaded page are at the same step', async () => {
+  step('the second window keeps its tools, and it and a reloaded page are at the same step', async () => {
     const { count } = (await lessonOf(teacher))!.moment!;
     const [second] = await Promise.all([page.context().waitForEvent('page'), press(page, TEACHER.secondWindow)]);
     await showsStep(second, count - 1);

@@ -47,7 +47,7 @@ describe('over plain http', () => {
     expect(await clocksAt()).toEqual(before);
   });
 
-  step('SCREEN-1 one tap anywhere starts a video with sound and without `loop`, which never ends', async () => {
+  step('one tap anywhere starts a video with sound and without `loop`, which never ends', async () => {
     await phone.page.reload();
     await switchOf(phone, false).waitFor();
     await tapElsewhere(phone);
@@ -71,14 +71,14 @@ describe('over plain http', () => {
     });
   });
 
-  step('SCREEN-2 it stops while the page is hidden, and goes on without a tap', async () => {
+  step('it stops while the page is hidden, and goes on without a tap', async () => {
     await phone.hide();
     await expect.poll(isPlaying, PATIENT).toBe(false);
     await phone.show();
     await expect.poll(isPlaying, PATIENT).toBe(true);
   });
 
-  step('SCREEN-2 once it’s switched off, neither a tap nor a reload starts it', async () => {
+  step('once it’s switched off, neither a tap nor a reload starts it', async () => {
     await switchOf(phone, true).tap();
     await tapElsewhere(phone);
     expect(await isPlaying()).toBe(false);
@@ -91,7 +91,7 @@ describe('over plain http', () => {
   });
 });
 
-test('SCREEN-1 in a secure context, a wake lock is held without a tap, again after a sleep, and until it’s switched off', async () => {
+test('in a secure context, a wake lock is held without a tap, again after a sleep, and until it’s switched off', async () => {
   const phone = await Phone.in(classroom.browser);
   await phone.page.context().grantPermissions(['screen-wake-lock']);
   await phone.scan(classroom.server.joinUrl);

@@ -35,7 +35,7 @@ describe('a teacher tries it alone, by clicks', () => {
     await words(page.getByRole('region', { name: START.whoIsHere }), `${CLASS} are here`).waitFor();
   });
 
-  step('INPAGE-1 links in the page are in memory, and those to a tab are data channels', async () => {
+  step('links in the page are in memory, and those to a tab are data channels', async () => {
     [tab] = (await classroom.join(1, page.url().replace(/\/teach.*/, ''), withoutFrames)) as [Student];
     await fullMesh([tab, ...simulatedStudents]);
     const peers = await simulatedStudents[0]!.until(

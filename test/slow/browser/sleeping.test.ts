@@ -40,7 +40,7 @@ describe('a phone and a laptop', () => {
   });
   afterAll(() => classroom?.close());
 
-  step('SLEEP-1 a locked phone is asleep, and a laptop’s hidden tab isn’t', async () => {
+  step('a locked phone is asleep, and a laptop’s hidden tab isn’t', async () => {
     await laptop.page.evaluate(() => {
       Object.defineProperty(document, 'hidden', { value: true });
       document.dispatchEvent(new Event('visibilitychange'));
@@ -52,7 +52,7 @@ describe('a phone and a laptop', () => {
     await areAsleep();
   });
 
-  step('SLEEP-2 a page that hangs without a word is asleep, too', async () => {
+  step('a page that hangs without a word is asleep, too', async () => {
     const devtools = await phone.page.context().newCDPSession(phone.page);
     await devtools.send('Debugger.enable');
     await devtools.send('Debugger.pause');

@@ -51,7 +51,7 @@ describe('two tabs, some classmates and a teacher', () => {
       ),
     );
 
-  step('SIG-84 a phone and the projector draw the same face, and only fetch those of the class', async () => {
+  step('a phone and the projector draw the same face, and only fetch those of the class', async () => {
     const { name } = await students[0]!.call('self');
     const ownFace = await left.locator('image').first().getAttribute('href');
     const face = faces(teacher.page).getByRole('button', { name: TEACHER.node(name) });

@@ -101,7 +101,7 @@ async function fitsBothProjectors(): Promise<void> {
 }
 
 test.for([...SIMULATED_LABS, oneList])(
-  'SLIDE-1 $name fits both projectors from its question to its idea, with long names',
+  '$name fits both projectors from its question to its idea, with long names',
   async (lab) => {
     const room = await openClass();
     const { teacher } = room;
@@ -188,7 +188,7 @@ test('the live class’s text fits the projector, while the class is split and o
   await page.setViewportSize(SMALL);
 });
 
-test('SLIDE-5 a phone only says whether its answer was right once the projector has told it', async () => {
+test('a phone only says whether its answer was right once the projector has told it', async () => {
   const room = await openClass();
   const [student] = await room.join(1, { playsAlong: false });
   await room.teacher.order(({ open }) => open('two-generals'));
@@ -274,7 +274,7 @@ test('behind a lab’s slide are the faces of its players, with their roles', as
 });
 
 describe('phones that sleep', () => {
-  test('SLEEP-1 they are counted', async () => {
+  test('they are counted', async () => {
     const room = await openClass();
     const [sleeper] = await room.join(3, { playsAlong: false });
 
@@ -285,7 +285,7 @@ describe('phones that sleep', () => {
     await sees(page, 'awake-and-asleep', 2, 1);
   });
 
-  test('LEAD-4 LEAD-5 they are named apart from those who are still thinking, in a round, and after it', async () => {
+  test('they are named apart from those who are still thinking, in a round, and after it', async () => {
     const room = await openClass();
     const { teacher } = room;
     const [thinker] = await room.join(1, { playsAlong: false });
@@ -401,7 +401,7 @@ test('in teams, a phone shows its own team’s result', async () => {
   await sees(page, 'result-of-team', result!);
 });
 
-test('WHATIF-9 a lab without messages of its own says why it has no ‘What if?’', async () => {
+test('a lab without messages of its own says why it has no ‘What if?’', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [student] = await room.join(1);

@@ -58,7 +58,7 @@ describe('a phone types in the live class, while a classmate writes', () => {
     await boardHas(phone.student, text);
   }
 
-  test('VIEW-14 composed words arrive once, also the last one without a space', async () => {
+  test('composed words arrive once, also the last one without a space', async () => {
     await newText();
     let news = '';
     await phone.page.keyboard.type('see ');
@@ -172,7 +172,7 @@ describe('a phone types in the live class, while a classmate writes', () => {
     eventually: (check) => vi.waitFor(check, PATIENT),
   });
 
-  test('VIEW-4 VIEW-14 VIEW-15 composing, autocorrect, undo and others’ edits double and lose no letter', async () => {
+  test('VIEW-15 composing, autocorrect, undo and others’ edits double and lose no letter', async () => {
     for (let seed = 1; seed <= tries(2, 20); seed++) {
       await newText();
       await typeAtRandom(realStage(), seed, 60);
@@ -201,7 +201,7 @@ describe('a phone types in the live class, while a classmate writes', () => {
     expect([phone.errors, classmate.errors]).toEqual([[], []]);
   });
 
-  test('VIEW-14 a lab’s text takes composed words, too', async () => {
+  test('a lab’s text takes composed words, too', async () => {
     await phone.commit();
     await teacher.callConsole('open', ['one-story', { writeS: 60 }]);
     await press(teacher.page, LAB.next(LAB.showAnswers));

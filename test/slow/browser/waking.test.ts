@@ -83,7 +83,7 @@ describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped
       await laptop.until('a death', (net, who) => net.peers().find(({ id }) => id === who)?.verdict === 'dead', id);
   }
 
-  step('WAKE-1 it shows the question that it has missed, and claims no link before it has one', async () => {
+  step('it shows the question that it has missed, and claims no link before it has one', async () => {
     const { page } = phone;
     const seen = await page.evaluateHandle(watchWaking);
     const lockingAt = Date.now();
@@ -104,7 +104,7 @@ describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped
     expect(hasMissedServer).toBe(false);
   });
 
-  step('WAKE-5 it says how long it was paused, and what the others made of that', async () => {
+  step('it says how long it was paused, and what the others made of that', async () => {
     const possible = Array.from({ length: maxPausedSeconds + 1 }, (_, seconds) =>
       pauseSentences({ pausedMs: seconds * 1_000, verdict: 'dead', hasRefuted: true }),
     );
@@ -114,7 +114,7 @@ describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped
       await laptop.until('no death', (net) => net.peers().every(({ verdict }) => verdict === 'alive'));
   });
 
-  step('WAKE-4 with a new address, a tap counts that was made before it had any link', async () => {
+  step('with a new address, a tap counts that was made before it had any link', async () => {
     const question = await ask();
     const { page } = phone;
     await words(page, question).waitFor();
@@ -132,7 +132,7 @@ describe.skipIf(excuse !== null)(`an iPhone that was locked${excuse ? ` (skipped
     await page.evaluate(() => (document.onvisibilitychange = null));
   });
 
-  step('DOWNLOAD-1 it loads a lab, although all connections that the browser has kept are dead', async () => {
+  step('it loads a lab, although all connections that the browser has kept are dead', async () => {
     await lockUntilDead({ keepsConnections: true });
     await teacher.callConsole('open', ['two-generals']);
     const question = await laptops[0]!.until(
@@ -189,7 +189,7 @@ describe('a phone in an ordinary classroom', () => {
     expect(await part(phone.page, 'pause-notice').count()).toBe(0);
   });
 
-  step('DOWNLOAD-1 a file that never comes is asked for again', async () => {
+  step('a file that never comes is asked for again', async () => {
     await phone.page.route('**/assets/lab-*.js', () => {}, { times: 1 });
     await teacher.callConsole('open', ['rumours']);
     await tapAnswer(phone);
@@ -197,7 +197,7 @@ describe('a phone in an ordinary classroom', () => {
     await teacher.callConsole('close', []);
   });
 
-  step('PHONE-1 a second scan continues the node, with its name, its disk and its clocks', async () => {
+  step('a second scan continues the node, with its name, its disk and its clocks', async () => {
     await first.call('broadcast', 'before');
     await first.run(({ board }) => board.set('title', 'Mine'));
     const before = { self: await first.call('self'), ids: await nodeIds() };
@@ -233,7 +233,7 @@ describe('a phone in an ordinary classroom', () => {
     expect(await nodeIds()).toEqual(ids);
   });
 
-  step('PHONE-3 after the teacher has removed its node, the next scan makes a new one', async () => {
+  step('after the teacher has removed its node, the next scan makes a new one', async () => {
     const { id, name } = await first.call('self');
     await teacher.page.getByRole('button', { name: TEACHER.classPanel }).click();
     await teacher.page
@@ -249,7 +249,7 @@ describe('a phone in an ordinary classroom', () => {
     expect((await phone.student.call('self')).id).not.toBe(id);
   });
 
-  test('PHONE-1 on a computer, a second tab is a second node', async () => {
+  test('on a computer, a second tab is a second node', async () => {
     const second = new Student(await laptop.page.context().newPage());
     await second.page.goto(classroom.joinUrl);
     await second.hasOpenLinks(2);

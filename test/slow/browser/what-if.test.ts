@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => classroom?.close());
 
-test('WHATIF-8 after a round with a student’s own code, every page offers a simulated one, says so, and marks it', async () => {
+test('after a round with a student’s own code, every page offers a simulated one, says so, and marks it', async () => {
   const editor = await student.page.context().newPage();
   await editor.goto(new URL('/write/did-it-arrive', classroom.server.joinUrl).href);
   await editor.waitForFunction(() => 'write' in (window.netsplit ?? {}));

@@ -71,30 +71,27 @@ describe.each(ENGINES)('students’ code in %s', (name) => {
     await server?.stop();
   });
 
-  test.each(WRITTEN)(
-    'WRITE-3 $lab: a solution passes, and mistakes fail',
-    async ({ lab, begin, solution, mistakes }) => {
-      await open(lab);
-      await tab.evaluate(`netsplit.write.begin('${begin}')`);
-      const files = [...new Set([...solution, ...Object.values(mistakes).flat()].map(([file]) => file))];
-      const code = Object.fromEntries(
-        await Promise.all(
-          files.map(async (file) => [
-            file,
-            (await tab.evaluate(`netsplit.write.source(undefined, '${file}')`)) as string,
-          ]),
-        ),
-      ) as { [file: string]: string };
-      const solved = await attempt(changed(code, solution));
-      expect(solved).toMatchObject({ runs: 200, problem: null, shortest: null });
-      expect(solved.measures.every(({ holds }) => holds)).toBe(true);
-      for (const mistake of Object.values(mistakes)) {
-        const { shortest, problem } = await attempt(changed(code, [...solution, ...mistake]));
-        expect(problem).toBeNull();
-        expect(shortest!.messages).toBeLessThan(SHORT);
-      }
-    },
-  );
+  test.each(WRITTEN)('$lab: a solution passes, and mistakes fail', async ({ lab, begin, solution, mistakes }) => {
+    await open(lab);
+    await tab.evaluate(`netsplit.write.begin('${begin}')`);
+    const files = [...new Set([...solution, ...Object.values(mistakes).flat()].map(([file]) => file))];
+    const code = Object.fromEntries(
+      await Promise.all(
+        files.map(async (file) => [
+          file,
+          (await tab.evaluate(`netsplit.write.source(undefined, '${file}')`)) as string,
+        ]),
+      ),
+    ) as { [file: string]: string };
+    const solved = await attempt(changed(code, solution));
+    expect(solved).toMatchObject({ runs: 200, problem: null, shortest: null });
+    expect(solved.measures.every(({ holds }) => holds)).toBe(true);
+    for (const mistake of Object.values(mistakes)) {
+      const { shortest, problem } = await attempt(changed(code, [...solution, ...mistake]));
+      expect(problem).toBeNull();
+      expect(shortest!.messages).toBeLessThan(SHORT);
+    }
+  });
 
   test('a student who mends the bug is told so', async () => {
     const textOf = (selector: string) => tab.evaluate(`document.querySelector('${selector}')?.textContent`);

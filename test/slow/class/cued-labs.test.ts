@@ -10,7 +10,7 @@ import { LINGER_MS } from '#src/protocols/membership/overlay.ts';
 const CUED_LABS = ['one-decision', 'who-knew-what', 'spread-the-news'];
 
 test.for(CUED_LABS.slice(0, tries(1, Infinity)))(
-  'LAB-30 %s goes on if a phone naps through a cue, and the teacher reloads',
+  '%s goes on if a phone naps through a cue, and the teacher reloads',
   async (name) => {
     const room = await openClass();
     const { teacher } = room;
@@ -27,7 +27,7 @@ test.for(CUED_LABS.slice(0, tries(1, Infinity)))(
   },
 );
 
-test('LAB-31 simulated students fill the last group, and one that has lost its majority starts over', async () => {
+test('simulated students fill the last group, and one that has lost its majority starts over', async () => {
   const room = await openClass();
   const { teacher } = room;
   const students = await room.join(7);
@@ -43,7 +43,7 @@ test('LAB-31 simulated students fill the last group, and one that has lost its m
   expectItsPoint(result);
 });
 
-test('LAB-32 a class that is too large for a full mesh spreads the news as one, over the links that it had', async () => {
+test('a class that is too large for a full mesh spreads the news as one, over the links that it had', async () => {
   const room = await openClass();
   const { teacher } = room;
   await teacher.order(({ choose }) => choose({ fullMeshUpTo: 5, activeView: 6 }));
@@ -64,7 +64,7 @@ test('LAB-32 a class that is too large for a full mesh spreads the news as one, 
   expect(linksOf()).toEqual(before);
 });
 
-test('LAB-30 the wall of ‘One decision’ stands while the teacher reloads', async () => {
+test('the wall of ‘One decision’ stands while the teacher reloads', async () => {
   const room = await openClass();
   await room.join(7);
   await room.teacher.startLab('one-decision');
@@ -75,7 +75,7 @@ test('LAB-30 the wall of ‘One decision’ stands while the teacher reloads', a
   expect(Object.values(lab().cues)).toContain('heal');
 });
 
-test('LAB-31 the class goes on without a group in which a node never does its part', async () => {
+test('the class goes on without a group in which a node never does its part', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [student] = await room.join(9);

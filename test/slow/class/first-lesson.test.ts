@@ -17,7 +17,7 @@ test('28 students get through the first lesson with one key, while another third
   const { plan } = LESSONS.find(({ name }) => name === 'first-lesson')!;
   await teacher.order((orders) => orders.plan(plan));
 
-  /** Presses ‘Next’. Unless that brings a result, it costs no phone more than 3 kB (SIG-76). */
+  /** Presses ‘Next’. Unless that brings a result, it costs no phone more than 3 kB. */
   async function next(kind?: MoveKind): Promise<void> {
     await teacher.offers(kind);
     const [{ result }, before] = [room.server.roomState, students.map(({ line }) => line.roomStateBytes)];

@@ -58,7 +58,7 @@ function freeTextsIn(value: unknown, path = ''): string[] {
 }
 
 describe.for(PLAYED)('in $name, $variant', (variant) => {
-  test('HIDE-6 hidden students’ names are nowhere, neither those they played under nor their new ones', async () => {
+  test('hidden students’ names are nowhere, neither those they played under nor their new ones', async () => {
     const room = await openClass();
     // A result only names a few players, so every student gets a name that will be hidden.
     const students = await joinAs(room, ['Stinker A', 'Stinker B', 'Stinker C', 'Stinker D']);
@@ -73,7 +73,7 @@ describe.for(PLAYED)('in $name, $variant', (variant) => {
     }
   });
 
-  test('HIDE-6 hiding a student called ‘the’ changes no other word', async () => {
+  test('hiding a student called ‘the’ changes no other word', async () => {
     // Both classes have the same seed, so they only differ in the name.
     const shownWithout = async (name: string) => {
       const room = await openClass();
@@ -91,45 +91,42 @@ const CLASS_ROUNDS = LABS.flatMap((lab) =>
   lab.isClassLab ? (['each step', 'the result'] as const).map((moment) => ({ ...lab, moment })) : [],
 );
 
-test.for(CLASS_ROUNDS)(
-  'HIDE-1 HIDE-6 hidden students’ names and things leave $moment of $name',
-  async ({ name, moment }) => {
-    const room = await openClass();
-    const { teacher } = room;
-    const students = await joinAs(room, ['Stinker A', 'Stinker B', 'Stinker C', 'Stinker D'], { playsAlong: false });
-    await teacher.startLab(name);
-    await room.until('all boards', () => students.every(({ content }) => content.node.board));
+test.for(CLASS_ROUNDS)('HIDE-1 hidden students’ names and things leave $moment of $name', async ({ name, moment }) => {
+  const room = await openClass();
+  const { teacher } = room;
+  const students = await joinAs(room, ['Stinker A', 'Stinker B', 'Stinker C', 'Stinker D'], { playsAlong: false });
+  await teacher.startLab(name);
+  await room.until('all boards', () => students.every(({ content }) => content.node.board));
 
-    async function expectHidingToClear(): Promise<void> {
-      expect(JSON.stringify(teacher.shows.activity)).toContain('snot');
-      await hide(room, students);
-      for (const { place, json } of placesOf(room))
-        expect.soft(json.match(/.{0,200}(Stinker|snot)/)?.[0], place).toBeUndefined();
-      for (const { id } of students) await teacher.order(({ unhide }) => unhide(id));
-    }
+  async function expectHidingToClear(): Promise<void> {
+    expect(JSON.stringify(teacher.shows.activity)).toContain('snot');
+    await hide(room, students);
+    for (const { place, json } of placesOf(room))
+      expect.soft(json.match(/.{0,200}(Stinker|snot)/)?.[0], place).toBeUndefined();
+    for (const { id } of students) await teacher.order(({ unhide }) => unhide(id));
+  }
 
-    let thingCount = 0;
-    for (const { offers } of (await courseClassLab(name)).steps) {
-      await room.pass(3_000);
-      // A step offers two buttons at most, and everybody presses both.
-      for (const student of [...students, ...students]) {
-        const edits = boardOf(student).records.map(({ edit }) => edit);
-        const own = { id: student.id, edits, isPlugged: true, classSize: students.length };
-        const round = classLabOf(room.server.roomState.lesson)!.classRound;
-        const action = firstOffered(offers(round, own), `snot ${thingCount++}`);
-        if (action) await student.act(() => boardOf(student).edit(action));
-        await room.pass(1_500);
-      }
-      if (moment === 'each step') await expectHidingToClear();
-      await teacher.next('class step');
+  let thingCount = 0;
+  for (const { offers } of (await courseClassLab(name)).steps) {
+    await room.pass(3_000);
+    // A step offers two buttons at most, and everybody presses both.
+    for (const student of [...students, ...students]) {
+      const edits = boardOf(student).records.map(({ edit }) => edit);
+      const own = { id: student.id, edits, isPlugged: true, classSize: students.length };
+      const round = classLabOf(room.server.roomState.lesson)!.classRound;
+      const action = firstOffered(offers(round, own), `snot ${thingCount++}`);
+      if (action) await student.act(() => boardOf(student).edit(action));
+      await room.pass(1_500);
     }
-    if (moment === 'each step') return;
-    expect((await teacher.reaches('result')).outcome).not.toBeNull();
-    await teacher.click('last slide');
-    await room.pass(2_000);
-    await expectHidingToClear();
-  },
-);
+    if (moment === 'each step') await expectHidingToClear();
+    await teacher.next('class step');
+  }
+  if (moment === 'each step') return;
+  expect((await teacher.reaches('result')).outcome).not.toBeNull();
+  await teacher.click('last slide');
+  await room.pass(2_000);
+  await expectHidingToClear();
+});
 
 /** No label prints this, so no trace has it. */
 const SETUP_EDIT_ID = /^\.messages\.begin\.body\.setupEditId$/;
@@ -156,33 +153,30 @@ test.for(SIMULATED_LABS)('no message or report of $name has room for a student�
 
 const STORIES = LAB_VARIANTS.filter(({ name }) => name === 'one-story');
 
-test.for(STORIES)(
-  'HIDE-6 hidden authors’ words leave every team’s slides of $name, $variant',
-  async ({ name, settings }) => {
-    const room = await openClass();
-    const { teacher } = room;
-    await teacher.order(({ choose }) => choose({ fullMeshUpTo: 5, activeView: 2 }));
-    const students = await room.join(12);
-    await teacher.startLab(name, { ...settings, writeS: 10 });
-    await room.until('the text', () => students.every(({ shows }) => shows.activity?.role?.editableTextKey));
-    for (const [i, student] of students.entries()) {
-      const key = student.shows.activity!.role!.editableTextKey!;
-      // The slides quote the longest loss, so this is longer than any suggested phrase.
-      await student.act(({ netsplit }) => netsplit.board.type(key, 0, `You stink, says number ${i}`));
-    }
-    expect((await teacher.reaches('result')).endings).toHaveLength(2);
-    await teacher.skipResult();
-    await room.pass(2_000);
-    const phones = Object.fromEntries(students.map(({ title, shows }) => [title, shows.activity]));
-    for (const { place, json } of placesOf(room, phones)) expect(json, place).toContain('You stink');
+test.for(STORIES)('hidden authors’ words leave every team’s slides of $name, $variant', async ({ name, settings }) => {
+  const room = await openClass();
+  const { teacher } = room;
+  await teacher.order(({ choose }) => choose({ fullMeshUpTo: 5, activeView: 2 }));
+  const students = await room.join(12);
+  await teacher.startLab(name, { ...settings, writeS: 10 });
+  await room.until('the text', () => students.every(({ shows }) => shows.activity?.role?.editableTextKey));
+  for (const [i, student] of students.entries()) {
+    const key = student.shows.activity!.role!.editableTextKey!;
+    // The slides quote the longest loss, so this is longer than any suggested phrase.
+    await student.act(({ netsplit }) => netsplit.board.type(key, 0, `You stink, says number ${i}`));
+  }
+  expect((await teacher.reaches('result')).endings).toHaveLength(2);
+  await teacher.skipResult();
+  await room.pass(2_000);
+  const phones = Object.fromEntries(students.map(({ title, shows }) => [title, shows.activity]));
+  for (const { place, json } of placesOf(room, phones)) expect(json, place).toContain('You stink');
 
-    await hide(room, students);
+  await hide(room, students);
 
-    for (const { place, json } of placesOf(room)) expect(json.match(/.{0,200}You stink/)?.[0], place).toBeUndefined();
-  },
-);
+  for (const { place, json } of placesOf(room)) expect(json.match(/.{0,200}You stink/)?.[0], place).toBeUndefined();
+});
 
-test('HIDE-9 a made-up type of message reaches no result', async () => {
+test('a made-up type of message reaches no result', async () => {
   const room = await openClass();
   const { teacher } = room;
   const students = await room.join(7);

@@ -133,7 +133,7 @@ describe('SIDES-10 in one-list-two-sides, the class is told what became of the h
     expect(tookMs).toBeLessThan(2_000);
   });
 
-  test('WATCHED-3 if the last writer has left, and the projector was reloaded', async () => {
+  test('if the last writer has left, and the projector was reloaded', async () => {
     const { room, teacher, far, heal } = await splitClass();
     const { id, name } = far[1]!;
     await far[1]!.close();
@@ -153,7 +153,7 @@ describe('SIDES-10 in one-list-two-sides, the class is told what became of the h
   });
 });
 
-test('SIDES-9 a heal doesn’t wait for a student who claims to have other edits than everybody else', async () => {
+test('a heal doesn’t wait for a student who claims to have other edits than everybody else', async () => {
   const { mallory, liar, near, heal } = await splitClass();
   const seen = JSON.stringify([testNodeId(1), mallory.id, near[0]!.id].map((id) => [id, 1, 99_999]));
   liar.recordSeenEdits = () => liar['host'].record('has', { edition: liar.edition, seen, forkCount: 0 });
@@ -161,7 +161,7 @@ test('SIDES-9 a heal doesn’t wait for a student who claims to have other edits
   expect((await heal()).tookMs).toBeLessThan(USUAL_HEAL_MS);
 });
 
-test('WATCHED-8 large reports of edits add nothing to the board, and a removal frees them', async () => {
+test('large reports of edits add nothing to the board, and a removal frees them', async () => {
   const { room, teacher, mallory, liar } = await splitClass();
   const seen = JSON.stringify(Array.from({ length: 1_000 }, (_, nth) => [testNodeId(nth), 1, 1]));
   const detail = {
@@ -191,7 +191,7 @@ test('WATCHED-8 large reports of edits add nothing to the board, and a removal f
   expect([editCountBefore, board.edits.length]).toEqual([5, 4]);
 });
 
-test('WATCHED-3 a reloaded page has an earlier board, also after one of its authors is removed', async () => {
+test('a reloaded page has an earlier board, also after one of its authors is removed', async () => {
   const { room, teacher, liar, near } = await splitClass();
   const { edition } = liar;
   await teacher.order(({ choose }) => choose({ boardEdition: edition + 1 }));

@@ -102,7 +102,7 @@ test('an overlong rumour throws nobody out and names its sender, after whose rem
   expect(await teacher.reaches('result')).toMatchObject({ dropoutNames: [] });
 });
 
-test('GOSSIP-13 phones free a removed student’s broadcasts, and keep the others', async () => {
+test('phones free a removed student’s broadcasts, and keep the others', async () => {
   const room = await openClass();
   const [mallory, ada] = await room.join(2);
   await room.isFullMesh();

@@ -85,7 +85,7 @@ test('a variant’s result begins at its first step, although the last one was s
   }
 });
 
-test('PLAN-5 one key plays two labs and the board, and a reload in a round goes on where it was', async () => {
+test('one key plays two labs and the board, and a reload in a round goes on where it was', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [student] = await room.join(1);

@@ -42,7 +42,7 @@ const RUNS = (PLAYS_ALL ? [4, 28, 60] : [4, 12]).flatMap((size) =>
   Array.from({ length: tries(1, size > 4 ? 2 : 10) }, (_, run) => ({ size, run })),
 );
 
-test.for(RUNS)('LIVE-2 LIST-1 GRID-1 LENS-2 the monkey plays the live class with $size, run $run', async ({ size }) => {
+test.for(RUNS)('LIVE-2 LIST-1 GRID-1 the monkey plays the live class with $size, run $run', async ({ size }) => {
   const room = await openClass();
   const { teacher, world } = room;
   const random = new Random(world.seed);

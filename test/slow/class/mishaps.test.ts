@@ -80,7 +80,7 @@ const firstLabs = FIRST_LESSON.steps.flatMap((item) => ('lab' in item ? item.lab
 /** Beside the first lesson's labs, CI has one in which a node crashes while the teams go in step. */
 const labs = SIMULATED_LABS.filter(({ name }) => PLAYS_ALL || [...firstLabs, 'how-long'].includes(name));
 
-describe.for(labs)('LEAD-13 in $name, nobody waits long if a student', (lab) => {
+describe.for(labs)('in $name, nobody waits long if a student', (lab) => {
   const all = lab
     .steps(defaultSettings(lab))
     .flatMap((_, index) => Object.keys(MISHAPS).map((what) => ({ what, step: index + 1 }) as Mishap));
@@ -97,7 +97,7 @@ describe.for(labs)('LEAD-13 in $name, nobody waits long if a student', (lab) => 
   });
 });
 
-test('LEAD-5 a group of seven elects and books with one node unplugged throughout', async () => {
+test('a group of seven elects and books with one node unplugged throughout', async () => {
   const room = await openClass();
   const { teacher } = room;
   const [student] = await room.join(7);

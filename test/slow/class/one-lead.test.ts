@@ -92,7 +92,7 @@ describe('MOVE-4 looking changes nothing', () => {
   });
 });
 
-test('MOVE-2 a double press doesn’t skip a prediction', async () => {
+test('a double press doesn’t skip a prediction', async () => {
   const { room, teacher } = await classAt([QUESTION, SECOND_QUESTION]);
   const screens = [];
   for (let press = 0; press < 4; press++) {
@@ -104,7 +104,7 @@ test('MOVE-2 a double press doesn’t skip a prediction', async () => {
   expect(screens).toEqual([`${first} answers`, `${first} result`, `${second} ask`, `${second} answers`]);
 });
 
-test('MOVE-1 with a plan chosen and the board open, there is one ‘Next’, and it’s the board’s', async () => {
+test('with a plan chosen and the board open, there is one ‘Next’, and it’s the board’s', async () => {
   const room = await openClass();
   const { teacher } = room;
   await room.join(2);
@@ -118,7 +118,7 @@ test('MOVE-1 with a plan chosen and the board open, there is one ‘Next’, and
   expect(teacher.content.pageState.cover.isShown).toBe(true);
 });
 
-test('SIDES-9 a heal is quick after a writer has left and the projector was reloaded', async () => {
+test('a heal is quick after a writer has left and the projector was reloaded', async () => {
   const { room, teacher, students } = await classOnBoard(5);
   const hasThingOf = (writer: Student, { content }: Student) =>
     content.node.board?.records.some(({ edit }) => edit.author.node === writer.id);
@@ -134,7 +134,7 @@ test('SIDES-9 a heal is quick after a writer has left and the projector was relo
   await room.until('the outcome', () => teacher.shows.activity!.slides, 7_000);
 });
 
-test('SIDES-1 the wall falls with its lab, and ‘Start again’ begins on empty lists', async () => {
+test('the wall falls with its lab, and ‘Start again’ begins on empty lists', async () => {
   const { room, teacher } = await classOnBoard();
   const things = () => quotesIn(...listsOn(teacher.shows.activity!.liveSlide!));
   for (const leaving of ['play again', 'close'] as const) {
@@ -462,7 +462,7 @@ describe('LEAD-11 the next class isn’t greeted with the last one’s result', 
   });
 });
 
-describe('LEAD-12 the lesson goes on after the teacher’s laptop has slept for two minutes', () => {
+describe('the lesson goes on after the teacher’s laptop has slept for two minutes', () => {
   async function sleep(room: VirtualClass): Promise<void> {
     room.closeLaptop();
     await room.pass(120_000);

@@ -21,7 +21,7 @@ function tap(student: Student, label: string): Promise<void> {
   return student.act(({ session }) => session.decide(question, value));
 }
 
-test('LAB-27 only a student who has guessed is told that they were right', async () => {
+test('only a student who has guessed is told that they were right', async () => {
   const room = await openClass();
   const students = await room.join(MIN_NODES, IDLE);
   await room.teacher.startLab('did-it-arrive', { loss: 0.5 });
@@ -43,7 +43,7 @@ test('LAB-27 only a student who has guessed is told that they were right', async
   expect([guesser!, idler!].map(noticeOf)).toEqual([null, 'You left a choice open, so your node went on without it.']);
 });
 
-test('LAB-27 a quiz that no student answers has no guesses', async () => {
+test('a quiz that no student answers has no guesses', async () => {
   const room = await openClass();
   const students = await room.join(MIN_NODES, IDLE);
   await room.teacher.startLab('what-came-first');
@@ -54,7 +54,7 @@ test('LAB-27 a quiz that no student answers has no guesses', async () => {
   expect(measures.find(({ label }) => label === 'Right guesses')?.value ?? null).toBeNull();
 });
 
-test('LAB-27 a phone says what its node chose when the teacher went on, even after a reload', async () => {
+test('a phone says what its node chose when the teacher went on, even after a reload', async () => {
   const room = await openClass();
   const students = await room.join(MIN_NODES, IDLE);
   await room.teacher.startLab('who-is-there');
@@ -75,7 +75,7 @@ test('LAB-27 a phone says what its node chose when the teacher went on, even aft
   expect(noticeOf(voter)).toBeNull();
 });
 
-test('LAB-27 the script’s choice isn’t the student’s, and nobody is waited for to break the rules', async () => {
+test('the script’s choice isn’t the student’s, and nobody is waited for to break the rules', async () => {
   const room = await openClass();
   const students = await room.join(MIN_NODES, IDLE);
   await room.teacher.startLab('all-or-nothing');
@@ -102,7 +102,7 @@ test('LAB-27 the script’s choice isn’t the student’s, and nobody is waited
 test.for([
   ['rumours', 20_000],
   ['the-duel', 8_000],
-] as const)('LAB-28 with double time, a choice in %s is open for %i ms', async ([lab, limitMs]) => {
+] as const)('with double time, a choice in %s is open for %i ms', async ([lab, limitMs]) => {
   const room = await openClass();
   const students = await room.join(MIN_NODES, IDLE);
   await room.teacher.order(({ choose }) => choose({ choiceTime: 'double' }));
@@ -120,7 +120,7 @@ test.for([
   expect(choicesEndAt! - askedAt).toBeCloseTo(limitMs, -3.5);
 });
 
-test('LAB-28 without a limit, a round waits until the teacher goes on, but not for a hidden page', async () => {
+test('without a limit, a round waits until the teacher goes on, but not for a hidden page', async () => {
   const room = await openClass();
   const students = await room.join(MIN_NODES, IDLE);
   await room.teacher.order(({ choose }) => choose({ choiceTime: 'unlimited' }));

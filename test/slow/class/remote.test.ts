@@ -148,7 +148,7 @@ test('the remote hides words and students, and its list stays in place', async (
   ]);
 });
 
-test('BOOK-6 the remote has the handbook’s notes for each phase of a lab', async () => {
+test('the remote has the handbook’s notes for each phase of a lab', async () => {
   const { before, temptations, precisely, objection, discussion } = HANDBOOK.get('did-it-arrive')!;
   const { room, remote } = await classWithRemote([{ lab: 'did-it-arrive' }]);
   const texts = [

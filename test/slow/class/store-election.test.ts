@@ -3,7 +3,7 @@ import { openClass } from '../../support/virtual/open-class.ts';
 
 /** The election of the store's Raft, which a student begins in the console. */
 
-test('CONFIG-12 if nobody can be elected after a student’s Raft, going back to ours brings a leader', async () => {
+test('if nobody can be elected after a student’s Raft, going back to ours brings a leader', async () => {
   const room = await openClass();
   const [ada, ben, ...others] = await room.join(5, { playsAlong: false });
   await room.isFullMesh();

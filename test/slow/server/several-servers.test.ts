@@ -9,7 +9,7 @@ import { until } from '../../support/until.ts';
 const noRedis = whyWithout('redis-server');
 
 test.skipIf(noRedis !== null)(
-  `SIG-82 a Redis that comes back empty gets its rooms again${noRedis === null ? '' : ` (skipped: ${noRedis})`}`,
+  `a Redis that comes back empty gets its rooms again${noRedis === null ? '' : ` (skipped: ${noRedis})`}`,
   async () => {
     const redis = await Redis.start('--appendonly', 'no');
     onTestFinished(() => redis.stop());
@@ -28,7 +28,7 @@ test.skipIf(noRedis !== null)(
 const excuse = whyWithout('redis-server', 'nginx');
 
 describe.skipIf(excuse !== null)(
-  `SIG-83 ${ROOMS} classes on ${SERVERS} servers${excuse === null ? '' : ` (skipped: ${excuse})`}`,
+  `${ROOMS} classes on ${SERVERS} servers${excuse === null ? '' : ` (skipped: ${excuse})`}`,
   () => {
     const fleet = new Fleet();
 

@@ -12,7 +12,7 @@ async function startSupervised() {
   return supervised;
 }
 
-describe.skipIf(process.platform === 'win32')('SIG-67 the supervisor (needs POSIX signals)', () => {
+describe.skipIf(process.platform === 'win32')('the supervisor (needs POSIX signals)', () => {
   test('starts the server again after a hang and after a crash, with the same room, and gives up in the end', async () => {
     const { exited, started, servers, output } = await startSupervised();
     const first = await started(0);
@@ -67,6 +67,6 @@ describe.skipIf(process.platform === 'win32')('SIG-67 the supervisor (needs POSI
   });
 });
 
-test('SIG-67 a container has no supervisor', () => {
+test('a container has no supervisor', () => {
   expect(readFileSync(join(REPOSITORY, 'Dockerfile'), 'utf8')).toMatch(/^ENV .* NO_RESTART=1$/m);
 });

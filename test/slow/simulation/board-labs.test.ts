@@ -96,7 +96,7 @@ function survivors(writes: readonly Edit[]): Edit[] {
   return latest ? [latest, ...survivors(earlier.filter((write) => hasSeenEdit(latest.seen, write)))] : [];
 }
 
-/** LEDGER-8: an overwritten write isn't lost if one that stays typed the same at the same place of the same text. */
+/** An overwritten write isn't lost if one that stays typed the same at the same place of the same text. */
 function lostWrites(writes: readonly Edit[], all: readonly Edit[]): Edit[] {
   const kept = survivors(writes);
   const pastOf = (write: Edit) =>

@@ -34,7 +34,6 @@ const told = new Set<string>();
 const itemOf = ({ action }: Edit) => ('item' in action ? action.item : '');
 const things = (count: number) => `${count} thing${count === 1 ? '' : 's'}`;
 
-/** SLIDE-1 */
 function expectToFit(teacher: ClassLabTeacher, slides: readonly Slide[]): void {
   for (const cast of castsOf(idsOf(teacher.cluster)))
     for (const slide of slides.filter(({ panels }) => panels.length > 0))

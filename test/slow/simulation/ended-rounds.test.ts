@@ -22,7 +22,7 @@ afterAll(() => console.table(total));
 const ROUNDS = LAB_VARIANTS.flatMap(({ name, variant }) => CLASSES.map((plan) => ({ name, variant, ...plan })));
 
 test.for(sample(ROUNDS, ({ name, variant, seed }) => [name, variant === DEFAULT_VARIANT, seed]))(
-  'LAB-14 $name, $variant, class $seed: no page throws or shows a hole, whenever the round ends, and whoever has left',
+  '$name, $variant, class $seed: no page throws or shows a hole, whenever the round ends, and whoever has left',
   async ({ name, ...plan }) => {
     const { problems, endings, pictures } = await endEverywhere(name, plan);
     total.endings += endings;

@@ -7,13 +7,13 @@ import { tries } from '../../support/tries.ts';
 
 const PLAYED = EXERCISES.slice(0, tries(1, Infinity));
 
-test.for(PLAYED)('WRITE-3 WRITE-7 $lab: its solution passes', async ({ lab, begin, solution }) => {
+test.for(PLAYED)('$lab: its solution passes', async ({ lab, begin, solution }) => {
   const { gamble, aim } = await searchOn({ lab, begin, changes: solution });
   expect(gamble(RANDOM_CLASSES)).toBeNull();
   expect(aim()?.builtInFailsToo ?? true).toBe(true);
 });
 
-test.for(PLAYED)('WRITE-2 WRITE-3 $lab: a typical mistake fails', async ({ lab, begin, solution, mistakes }) => {
+test.for(PLAYED)('$lab: a typical mistake fails', async ({ lab, begin, solution, mistakes }) => {
   const { gamble } = await searchOn({ lab, begin, changes: [...solution, ...Object.values(mistakes)[0]!] });
   expect(gamble(RANDOM_CLASSES)?.builtInFailsToo).toBe(false);
 });

@@ -59,7 +59,7 @@ const CLASS: { readonly [file: string]: readonly [code: string, passed: number, 
   'endless-raft.ts': [also('while (true) {}'), 0, /never ends/],
 };
 
-test('GRADER-8 in a folder with Rafts and CRDTs, hostile ones included, each is graded as what it is', async () => {
+test('in a folder with Rafts and CRDTs, hostile ones included, each is graded as what it is', async () => {
   const files = Object.fromEntries(Object.entries(CLASS).map(([file, [code]]) => [file, code]));
   const both = { 'both/raft.ts': 'export default () => ({});', 'both/crdt.ts': COUNTER_AND_SET };
   const { rows, row, csv, pages } = await grade(tempFolder({ ...files, ...both }), ['--runs', '2']);

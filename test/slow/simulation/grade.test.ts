@@ -242,7 +242,7 @@ test('GRADER-4 npm run grade gives the same marks with any number of jobs, and w
   expect(printed).toMatch(/█+░+ \d+%, 1 of 2 graded/);
 });
 
-describe('GRADER-9 --gradescope', () => {
+describe('--gradescope', () => {
   function resultsFor(path: string, ...options: string[]) {
     const out = join(tempFolder(), 'results', 'results.json');
     const command = [...gradeCommand(), path, '--gradescope', out, '--secret', 'test', ...FEW_RUNS, ...options];

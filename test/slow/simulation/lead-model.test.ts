@@ -60,7 +60,7 @@ function makeTrouble(room: LedClass, seen: Seen): void {
   time.after(room.between(200, 8_000), () => makeTrouble(room, seen));
 }
 
-/** LEAD-5: a player who isn't there, and whom the round has waited for longer than it may. */
+/** A player who isn't there, and whom the round has waited for longer than it may. */
 function overdueIn(room: LedClass, roundBeganAt: Milliseconds): string | null {
   const { activity, leader: page, time } = room;
   if (activity.phase !== 'play' || teamLabOf(page.roomState.lesson) !== activity || page.state.task !== null)
@@ -123,16 +123,13 @@ function teach(seed: number, seen: Seen): void {
 
 const batches = Array.from({ length: BATCHES }, (_, batch) => batch * LESSONS_PER_BATCH);
 
-test.each(batches)(
-  'LEAD-3 to 8 each round ends, once, and none waits long for somebody absent (from seed %i)',
-  (from) => {
-    const seen: Seen = new Set();
-    for (let seed = from; seed < from + LESSONS_PER_BATCH; seed++)
-      try {
-        teach(seed, seen);
-      } catch (cause) {
-        throw new Error(`Seed ${seed}: ${(cause as Error).message}`, { cause });
-      }
-    expect(seen.size, [...seen].join(', ')).toBe(11);
-  },
-);
+test.each(batches)('each round ends, once, and none waits long for somebody absent (from seed %i)', (from) => {
+  const seen: Seen = new Set();
+  for (let seed = from; seed < from + LESSONS_PER_BATCH; seed++)
+    try {
+      teach(seed, seen);
+    } catch (cause) {
+      throw new Error(`Seed ${seed}: ${(cause as Error).message}`, { cause });
+    }
+  expect(seen.size, [...seen].join(', ')).toBe(11);
+});

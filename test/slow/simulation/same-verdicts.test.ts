@@ -53,13 +53,10 @@ describe('CONTRACT-4 Raft', () => {
       loadStudentRaft('raft.ts', code).then(({ raft, sandbox }) => ({ raft, onRun: () => sandbox.beginRun() })),
     );
 
-  test.each(firstOf(Object.entries(RIGHT_RAFTS)))(
-    'CONTRACT-2 one that %s passes both, and runs a class',
-    async (_name, code) => {
-      expect([await inPage(code), await inGrader(code)]).toEqual([null, null]);
-      expect(await PLACES['a live class'].raft(code)).toBeNull();
-    },
-  );
+  test.each(firstOf(Object.entries(RIGHT_RAFTS)))('one that %s passes both, and runs a class', async (_name, code) => {
+    expect([await inPage(code), await inGrader(code)]).toEqual([null, null]);
+    expect(await PLACES['a live class'].raft(code)).toBeNull();
+  });
 
   const namesByCode = new Map([
     ...Object.entries(SUBMISSIONS).flatMap(([name, { text, passes }]) =>

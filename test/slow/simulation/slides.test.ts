@@ -34,7 +34,7 @@ function classesOf(lab: TeamLab): ToldClass[] {
   ];
 }
 
-test.for(SIMULATED_LABS)('SLIDE-1 SLIDE-2 the pictures of $name have room, and the solid ones are true', (lab) => {
+test.for(SIMULATED_LABS)('SLIDE-2 the pictures of $name have room, and the solid ones are true', (lab) => {
   const problems = new Map<string, string>();
   for (const played of classesOf(lab))
     for (const [what, faults] of faultsOfRound(lab, tellRound(lab, played)))
@@ -45,7 +45,7 @@ test.for(SIMULATED_LABS)('SLIDE-1 SLIDE-2 the pictures of $name have room, and t
 const MAX_SEEDS_TO_TRY = 100;
 
 test.for(RARE_ROUNDS)(
-  'SLIDE-1 SLIDE-2 the rare slide of $name with $shows has room, and is true',
+  'SLIDE-2 the rare slide of $name with $shows has room, and is true',
   ({ name, shows, arranged, ...played }) => {
     const usual = SIMULATED_LABS.find((lab) => lab.name === name)!;
     const lab = { ...usual, ...arranged?.(usual) };

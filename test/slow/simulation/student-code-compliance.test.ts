@@ -19,7 +19,7 @@ async function expectEverywhere(run: (place: Place) => Promise<unknown>, expecte
 }
 
 describe('in the page, in the grader and in a live class', () => {
-  test.each(Object.entries(UNUSUAL))('CONTRACT-2 a Raft works that %s', async (_name, code) => {
+  test.each(Object.entries(UNUSUAL))('a Raft works that %s', async (_name, code) => {
     await expectEverywhere((place) => place.raft(code), null);
   });
 

@@ -32,7 +32,7 @@ function withIdleStudents(lab: TeamLab, limitOf: LimitOf): TeamLab {
   return { ...lab, create };
 }
 
-test.for(labs)('LAB-28 $name shows the same if students take much longer, and can choose for them', (lab) => {
+test.for(labs)('$name shows the same if students take much longer, and can choose for them', (lab) => {
   const settings = { ...defaultSettings(lab), ...lab.simulatedWith?.briefly, ...SETTINGS_THAT_RACE[lab.name] };
   const outcomeWith = (limitOf: LimitOf) => {
     const { stuckStep, groups } = playRound(withIdleStudents(lab, limitOf), settings, 1, CLASS);
@@ -52,7 +52,7 @@ test.for(labs)('LAB-28 $name shows the same if students take much longer, and ca
   expect([...extendedQuestions].filter((question) => !lab.choices[question]!.simulatedChoice)).toEqual([]);
 });
 
-test('LAB-27 no customer in ‘Eight fallacies’ spots a fault without guessing', () => {
+test('no customer in ‘Eight fallacies’ spots a fault without guessing', () => {
   const lab = withIdleStudents(
     labs.find(({ name }) => name === 'eight-fallacies')!,
     (_question, usualMs) => usualMs,

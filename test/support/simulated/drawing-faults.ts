@@ -4,7 +4,7 @@ import { type Drawing, layOutDiagram } from '#client/views/slides/layout/panels.
 import { castOf, timePictureOf } from '#client/views/timeline/time-picture.ts';
 import type { Timeline } from '#src/room/activity/timeline.ts';
 
-/** SLIDE-1 without a browser: finds what overlaps, is cut off or is too small in a picture that was laid out. */
+/** Without a browser, finds what overlaps, is cut off or is too small in a picture that was laid out. */
 
 const MIN_FONT_PX = 23;
 

@@ -19,7 +19,7 @@ import { faultsOf } from './drawing-faults.ts';
 import { castsOf, type ToldRound } from './told-rounds.ts';
 import { untracedParts } from './untraced.ts';
 
-/** SLIDE-1 and SLIDE-2 for all that a simulated round draws: its question, its live pictures and its slides. */
+/** Checks the layout, and SLIDE-2, for all that a simulated round draws: its question, its live pictures and its slides. */
 
 /** What was drawn, and what is wrong with it. */
 type Finding = readonly [what: string, faults: readonly string[]];
@@ -63,7 +63,7 @@ function* slideFindings(lab: TeamLab, round: ToldRound): Generator<Finding> {
       const what = textOf(says, () => 'X').replace(/\d+/g, '#');
       yield [`not in the trace: ${what}`, untracedParts(lab, { says, panels, idea }, seen)];
       const frame = frameOf(slide);
-      // SLIDE-4 Any slide may also be that of a simulated round.
+      // Any slide may also be that of a simulated round.
       const playedAgain = panels.map(asPlayedAgain);
       const titles = playedAgain.map((panel) => textOf(titleOf(panel)!, () => 'X'));
       yield [`called real, but played again: ${what}`, titles.filter((title) => /your round/i.test(title))];

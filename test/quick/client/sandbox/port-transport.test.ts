@@ -27,19 +27,19 @@ function connect({ startMs, loadMs }: { startMs: number; loadMs: number }) {
   return { problems, requests };
 }
 
-test('WRITE-5 the time that a sandbox takes to start doesn’t count against the code', async () => {
+test('the time that a sandbox takes to start doesn’t count against the code', async () => {
   const { problems } = connect({ startMs: START_TIMEOUT_MS - 1, loadMs: LOAD_TIMEOUT_MS - 1 });
   await vi.runAllTimersAsync();
   expect(problems).toEqual([]);
 });
 
-test('WRITE-5 code that takes too long to load is stopped', async () => {
+test('code that takes too long to load is stopped', async () => {
   const { problems } = connect({ startMs: 0, loadMs: LOAD_TIMEOUT_MS + 1 });
   await vi.runAllTimersAsync();
   expect(problems).toEqual([NO_ANSWER_TEXT]);
 });
 
-test('WRITE-5 if the sandbox starts too late, the code isn’t blamed, and doesn’t run', async () => {
+test('if the sandbox starts too late, the code isn’t blamed, and doesn’t run', async () => {
   const seen = connect({ startMs: START_TIMEOUT_MS + 1, loadMs: 0 });
   await vi.runAllTimersAsync();
   expect(seen).toEqual({ problems: [NOT_STARTED_TEXT], requests: [] });

@@ -13,7 +13,7 @@ import { solutionAsResult, teachersQuestion } from '#src/lesson/lead/question.ts
 
 /** `long/browser/bundled-plans.test.ts` plays each of them to its end in real tabs. */
 
-test('PLAN-3 every lab belongs to a topic, and is in the course', () => {
+test('every lab belongs to a topic, and is in the course', () => {
   const names = LABS.map(({ name }) => name);
   expect([...TOPIC_OF.keys()].sort()).toEqual(names.toSorted());
   expect(COURSE.steps.flatMap((item) => ('lab' in item && !item.settings ? item.lab : []))).toEqual(
@@ -27,7 +27,7 @@ test('the course plays a round with ballots before the puzzle on Paxos', () => {
   expect(COURSE.steps[puzzleIndex - 1]).toEqual({ lab: 'the-duel', settings: { asks: 'a majority' } });
 });
 
-test('PLAN-3 they only use a lab’s named variants, whose marked answers the labs’ own tests check', async () => {
+test('they only use a lab’s named variants, whose marked answers the labs’ own tests check', async () => {
   for (const item of BUNDLED_PLANS.flatMap(({ plan }) => plan.steps))
     if ('lab' in item && item.settings)
       expect(Object.values((await courseLab(item.lab)).variants), item.lab).toContainEqual(item.settings);

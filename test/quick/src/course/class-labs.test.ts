@@ -65,7 +65,7 @@ const read = (teacher: ClassLabTeacher, slide = teacher.liveSlide()) =>
         .join(', ')}`,
   );
 
-describe('SIDES-1 the wall', () => {
+describe('the wall', () => {
   test('keeps each side from the other, and a latecomer from both until it has a side', () => {
     expect([a, b, c, d].map(cutsOf)).toEqual([[b], [a, c], [b], [a, c, b]]);
     const seated = withLatecomers(here(a, b, c, d, e), SIDES);
@@ -128,7 +128,7 @@ test('edits are replayed once, unless one of them turns out not to count', () =>
   expect(lengthAfter(3)).toBe(3);
 });
 
-test('SIDES-5 a console can’t flood the picture, nor make a result that the server refuses', () => {
+test('a console can’t flood the picture, nor make a result that the server refuses', () => {
   const teacher = splitClass();
   const key = fieldKey(teacher.round, 'apart');
   for (let nth = 0; nth < 50; nth++) teacher.write(0, { do: 'insert', key, position: 0, item: 'x'.repeat(1_000) });

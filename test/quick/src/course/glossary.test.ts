@@ -47,7 +47,7 @@ async function* roundsOf(name: string): AsyncGenerator<readonly Slide[]> {
     yield tellRound(lab, { nodes: 7, seed: 1, changes }).teams[0]!.slides;
 }
 
-test.for(Object.entries(EXAM_WORDS))('TERMS-1 the slides of %s say the words of its subject', async ([name, words]) => {
+test.for(Object.entries(EXAM_WORDS))('the slides of %s say the words of its subject', async ([name, words]) => {
   let missing = words;
   for await (const slides of roundsOf(name)) {
     const text = slides.flatMap((slide) => describeSlide(slide, [])).join(' ');
@@ -59,14 +59,14 @@ test.for(Object.entries(EXAM_WORDS))('TERMS-1 the slides of %s say the words of 
   expect(missing).toEqual([]);
 });
 
-test('TERMS-2 every lab and variant takes its main term from the glossary', async () => {
+test('every lab and variant takes its main term from the glossary', async () => {
   const concepts = [...(await loadAllPages()).values()].flatMap((page) => [page, ...page.variants]);
   const isInGlossary = ({ concept }: (typeof concepts)[number]) =>
     GLOSSARY.some(({ name, definition }) => name === concept.name && definition === concept.definition);
   expect(concepts.filter((each) => !isInGlossary(each)).map(({ concept }) => concept.name)).toEqual([]);
 });
 
-test('TERMS-2 a term is defined once, names a lab, and fits below a picture in two lines', () => {
+test('a term is defined once, names a lab, and fits below a picture in two lines', () => {
   const [fontPx, paddingPx] = [28, 42];
   const faulty = GLOSSARY.filter(
     ({ name, definition, lab }, index) =>

@@ -85,7 +85,7 @@ describe('whatever is changed', () => {
     );
   });
 
-  test('NET-6 it can be taken back, if nothing has happened since', async () => {
+  test('it can be taken back, if nothing has happened since', async () => {
     await fc.assert(
       fc.property(someDocument, someChange, (before, change) => {
         const after = changed(before, change);
@@ -98,7 +98,7 @@ describe('whatever is changed', () => {
       expect(refusal(after, restore(version, INITIAL_ROOM_STATE))!.code).toBe('changed-meanwhile');
   });
 
-  test('NET-6 it can be taken back while a lab goes on, and the lab stays where it is', () => {
+  test('it can be taken back while a lab goes on, and the lab stays where it is', () => {
     const walled = changed(INITIAL_ROOM_STATE, links(rule({ cut: true })));
     const activity = { ...BLANK_LAB, lab: 'two-kings' };
     const later = changed(walled, { do: 'lesson', lesson: { ...NO_LESSON, activity } });
@@ -141,7 +141,7 @@ describe('links and nodes', () => {
     ]);
   });
 
-  test('NET-4 node replaces the fields it names, 0 and false clear theirs; heal clears rules alone', () => {
+  test('node replaces the fields it names, 0 and false clear theirs; heal clears rules alone', () => {
     const said = (before: RoomState, condition: NodeCondition) => changed(before, node(condition));
     const first = said(INITIAL_ROOM_STATE, { id: b, slowMs: 20, unplugged: true });
     const second = said(first, { id: a, wallOffsetMs: -5 });
@@ -162,12 +162,12 @@ describe('links and nodes', () => {
     ['node', node({ id: STRANGER, slowMs: 5 })],
     ['election', choose({ election: { algorithm: 'raft', epoch: 1, by: { id: STRANGER, incarnation: 1 } } })],
     ['refound', { do: 'refound', epoch: 2, by: { id: STRANGER, incarnation: 1 } }],
-  ])('NET-7 %s for a node without a seat is refused with its id', (_what, change) => {
+  ])('%s for a node without a seat is refused with its id', (_what, change) => {
     const { code, message } = refusal(INITIAL_ROOM_STATE, change)!;
     expect([code, message]).toEqual(['unknown-node', expect.stringContaining(STRANGER)]);
   });
 
-  test('NET-7 what was said of a node that has left goes with the next change', () => {
+  test('what was said of a node that has left goes with the next change', () => {
     const rules = links(rule({ cut: true }, 1, 5), rule({ loss: 0.1 }, 1, 2));
     const before = changed(changed(INITIAL_ROOM_STATE, rules), node({ id: e, slowMs: 3 }));
     const after = changed(before, node({ id: d, slowMs: 3 }), without(e));
@@ -176,7 +176,7 @@ describe('links and nodes', () => {
     expect(changed(after, restore(after.version, before), without(e)).rules).toEqual(after.rules);
   });
 
-  test('NET-8 a class of 60 takes a rich rule for every direction and a partition besides; more is refused', () => {
+  test('a class of 60 takes a rich rule for every direction and a partition besides; more is refused', () => {
     const all = Array.from({ length: 60 }, (_, i) => testNodeId(i));
     const full = classOf(all);
     const everywhere = (faults: object) =>
@@ -201,7 +201,7 @@ describe('links and nodes', () => {
 const BY = { id: a, incarnation: 1 };
 
 describe('choices', () => {
-  test('NET-12 what is named is chosen, all else stays, and taken back the old ones hold again', () => {
+  test('what is named is chosen, all else stays, and taken back the old ones hold again', () => {
     const laid = changed(INITIAL_ROOM_STATE, links(rule({ loss: 0.1 })));
     const after = changed(laid, choose({ causal: true }));
     expect(after.choices).toEqual({ ...DEFAULT_OPTIONS, causal: true });
@@ -216,7 +216,7 @@ describe('choices', () => {
     expect(changed(after, restore(1, INITIAL_ROOM_STATE)).choices).toEqual({ ...DEFAULT_OPTIONS, election });
   });
 
-  test('HIDE-4 taking back a change of the network leaves hidden what was hidden since', () => {
+  test('taking back a change of the network leaves hidden what was hidden since', () => {
     const split = changed(INITIAL_ROOM_STATE, { do: 'partition', groups: [[a], [b]], style: 'cut' });
     const hidden = { authors: [a], names: [], words: [] };
     const hiding = changed(split, { do: 'choose', choices: { hidden } });

@@ -26,13 +26,13 @@ test.each([
   ['You are right.', 'You are right.'],
 ])('‘%s’ is drawn as ‘%s’', (run, shown) => expect(shownLetters(insult, rude, run)).toBe(shown));
 
-test('HIDE-4 showing words again leaves the others hidden, and showing their author leaves nothing', () => {
+test('showing words again leaves the others hidden, and showing their author leaves nothing', () => {
   const two = hideWords(rude, 'snot')(insult);
   expect(showWords([{ by: rude, text: 'snot' }])(two)).toEqual(insult);
   expect(showAuthor(rude)(hideAuthor(rude, 'Poohead')(two))).toEqual(NOTHING_HIDDEN);
 });
 
-test('HIDE-5 a hidden author keeps an animal’s name, and no name of their own', () => {
+test('a hidden author keeps an animal’s name, and no name of their own', () => {
   const hidden = hideAuthor(rude, 'Otter')(NOTHING_HIDDEN);
   expect(shownName(hidden, rude, 'Otter')).toBe('Otter');
   expect(shownName(hidden, rude, 'Otter stinks')).toMatch(/^Student \d{3}$/);
@@ -52,6 +52,6 @@ test.each([
   ['Poo Head', 'raft-poo_head', true],
   ['💩', '💩', true],
   ['the', 'matthew', false],
-])('HIDE-5 the hidden name ‘%s’ is in the file’s name ‘%s’: %s', (name, fileName, isIn) =>
+])('the hidden name ‘%s’ is in the file’s name ‘%s’: %s', (name, fileName, isIn) =>
   expect(hasHiddenName(hideAuthor(rude, name)(NOTHING_HIDDEN), fileName)).toBe(isIn),
 );

@@ -31,7 +31,7 @@ function gangUp(random: Random): Pull[] {
   return pulls;
 }
 
-test('PULL-3 PULL-4 PULL-5 a gang with ever more tabs stays within every limit', () => {
+test('a gang with ever more tabs stays within every limit', () => {
   for (let seed = 1; seed <= tries(10, 2_000); seed++) {
     const pulls = gangUp(new Random(seed));
     const most = (ms: number, field?: 'id' | 'by') => {

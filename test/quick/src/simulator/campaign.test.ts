@@ -17,12 +17,12 @@ describe('one run', () => {
     expect(traceOf('two') === first).toBe(false);
   });
 
-  test('SIM-7 an answer that waits for three slow writes in a row still counts as progress', () => {
+  test('an answer that waits for three slow writes in a row still counts as progress', () => {
     // Found by a long campaign: node 3 restarts just before the heal and pushes up others' Lamport clocks.
     expect(simulate(storeScenario, 5, 832, [0, 1, 7, 10]).violations).toEqual([]);
   });
 
-  test('GOSSIP-2 TREE-8 after the faults what is told is everywhere, and every tree is whole', () => {
+  test('GOSSIP-2 after the faults what is told is everywhere, and every tree is whole', () => {
     for (let seed = 1; seed <= tries(1, 50); seed++)
       expect([seed, simulate(gossipScenario, 6, seed).violations]).toEqual([seed, []]);
   });
@@ -61,7 +61,7 @@ function failuresOf(run: Simulation['run']): FailedSeed[] {
 }
 
 describe('many', () => {
-  test('SIM-8 a list of faults is shrunk until no single one can be left out', async () => {
+  test('a list of faults is shrunk until no single one can be left out', async () => {
     const items = Array.from({ length: 24 }, (_, index) => index);
     await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(23), { maxLength: 5 }), (needed) => {
@@ -73,7 +73,7 @@ describe('many', () => {
     expect(ddmin(items, either)).toHaveLength(1);
   });
 
-  test('SIM-8 it keeps to the rule that was broken first, though a shorter list breaks another', () => {
+  test('it keeps to the rule that was broken first, though a shorter list breaks another', () => {
     const [failure] = failuresOf((_nodes, _seed, only) => {
       const faults = FAULTS.filter(({ number }) => only?.includes(number) ?? true);
       const has = (...numbers: number[]) => numbers.every((number) => faults.some((fault) => fault.number === number));

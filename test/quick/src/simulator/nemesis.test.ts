@@ -54,7 +54,7 @@ describe('the nemesis', () => {
     expect(verdict()).toEqual(['alive', 'alive']);
   });
 
-  test('SIM-7 heal ends all that ends, and the killed stay dead', () => {
+  test('heal ends all that ends, and the killed stay dead', () => {
     const { cluster, nemesis } = haunted(
       { do: 'crash', at: 100, node: 0 },
       { do: 'crash', at: 100, node: 1, forMs: 1e6 },

@@ -5,7 +5,7 @@ import { fewestMoves } from '#src/simulator/what-if/fewest-moves.ts';
 import { tries } from '../../../support/tries.ts';
 import { courseLab } from '../../../support/simulated/course-lab.ts';
 
-test.each([...PUZZLES])('PUZZLE-1 %s: the solution solves it, and nothing shorter does', async (_name, listed) => {
+test.each([...PUZZLES])('%s: the solution solves it, and nothing shorter does', async (_name, listed) => {
   const [{ default: puzzle }, lab] = [await listed.load(), await courseLab(listed.lab)];
   const { solution } = puzzle;
   expect(listed.moves).toBe(solution.length);

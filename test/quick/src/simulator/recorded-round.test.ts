@@ -12,7 +12,7 @@ const inspector = await courseLab('fool-the-inspector');
 const howLong = await courseLab('how-long');
 const rumours = await courseLab('rumours');
 
-test('WHATIF-6 a recorded round ends in the same way again, and one message changes it', () => {
+test('a recorded round ends in the same way again, and one message changes it', () => {
   const recorded = recordRound(didItArrive, { ...defaultSettings(didItArrive), loss: 0.5 }, 1)!;
   const { round, replay: again } = reproduceRound(didItArrive, JSON.parse(JSON.stringify(recorded)))!;
   expect(again.result).toBe(recorded.result);
@@ -24,17 +24,17 @@ test('WHATIF-6 a recorded round ends in the same way again, and one message chan
   expect(new Set(endings).size).toBeGreaterThan(1);
 });
 
-test.for<TeamLab>([howLong, inspector])('WHATIF-6 $name can be repeated although its timers were late', (lab) => {
+test.for<TeamLab>([howLong, inspector])('$name can be repeated although its timers were late', (lab) => {
   const recorded = recordRound(lab, defaultSettings(lab), 1, {}, (event) => ({ ...event, at: 1.005 * event.at }))!;
   expect(reproduceRound(lab, recorded)?.replay.result).toBe(recorded.result);
 });
 
-test('WHATIF-6 a round with many messages can be repeated although its recording hides when timers fired', () => {
+test('a round with many messages can be repeated although its recording hides when timers fired', () => {
   const recorded = recordRound(inspector, defaultSettings(inspector), 0)!;
   expect(reproduceRound(inspector, recorded)?.replay.result).toBe(recorded.result);
 });
 
-test('WHATIF-6 a choice that took longer than usual is repeated if the teacher had given more time', () => {
+test('a choice that took longer than usual is repeated if the teacher had given more time', () => {
   const recorded = recordRound(rumours, defaultSettings(rumours), 1, {}, (event) =>
     event.type === 'annotation' && event.kind === 'chose'
       ? { ...event, detail: { ...event.detail, afterMs: 15_000, choiceTime: 'double' } }
@@ -44,7 +44,7 @@ test('WHATIF-6 a choice that took longer than usual is repeated if the teacher h
   expect(groups[0]![0].nodeChoices).toEqual({});
 });
 
-test('WHATIF-6 a round that would end in another way can’t be repeated', () => {
+test('a round that would end in another way can’t be repeated', () => {
   const recorded = recordRound(didItArrive, defaultSettings(didItArrive), 1)!;
   expect(reproduceRound(didItArrive, { ...recorded, result: 'The shop sold 40.' })).toBeNull();
 });
@@ -54,7 +54,7 @@ test.each([
   ['too long', { choice: JSON.stringify('x'.repeat(3_000)) }],
   ['at no time', { afterMs: Infinity }],
   ['no text', { question: 7 }],
-])('WHATIF-7 a choice that somebody reports wrongly is left out: %s', (_what, wrong) => {
+])('a choice that somebody reports wrongly is left out: %s', (_what, wrong) => {
   const choicesIn = (some: object) =>
     Object.values(
       recordRound(allOrNothing, defaultSettings(allOrNothing), 1, {}, (event) =>

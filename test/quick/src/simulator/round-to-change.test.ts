@@ -18,7 +18,7 @@ const RECORDED = recordRound(didItArrive, PLAYED.settings, 1)!;
 
 const storyOf = (played: RealRound) => whatIf(didItArrive, roundToChange(didItArrive, played)!.round);
 
-test('WHATIF-8 a round that can be repeated is the one to change', () => {
+test('a round that can be repeated is the one to change', () => {
   const played = { ...PLAYED, recorded: RECORDED };
   expect(roundToChange(didItArrive, played)!.isSimulated).toBe(false);
   expect(storyOf(played).result).toBe(RECORDED.result);
@@ -28,7 +28,7 @@ test.each([
   ['was not recorded', null],
   ['has a headline in other words', { ...RECORDED, result: 'The shop has sold 5.' }],
   ['is nonsense', { groups: 7 } as unknown as RecordedRound],
-])('WHATIF-8 a round that %s is replaced by one with its settings, size and names', (_why, recorded) => {
+])('a round that %s is replaced by one with its settings, size and names', (_why, recorded) => {
   const played = { ...PLAYED, settings: { ...PLAYED.settings, loss: 0 }, recorded };
   expect(roundToChange(didItArrive, played)!.isSimulated).toBe(true);
   const { result, messages } = storyOf(played);
@@ -41,7 +41,7 @@ test.each([
   );
 });
 
-test('WHATIF-8 the simulated round has the class’s outcome, or says that it hasn’t', () => {
+test('the simulated round has the class’s outcome, or says that it hasn’t', () => {
   // This lab leaves its outcome to chance.
   const played = { ...PLAYED, settings: { way: 'tell twice', loss: 0 } };
   const outcomes = [0, 1, 2, 3, 4, 5, 6, 7].map(
@@ -55,7 +55,7 @@ test('WHATIF-8 the simulated round has the class’s outcome, or says that it ha
   expect(roundToChange(rumours, { ...played, outcome: 'A million' })!.hasOtherOutcome).toBe(true);
 });
 
-test('WHATIF-8 a class that is too large or too small, or has unknown settings, still gets a round', () => {
+test('a class that is too large or too small, or has unknown settings, still gets a round', () => {
   const roundOf = (size: number) =>
     roundToChange(twoGenerals, { ...PLAYED, settings: { messages: 1e9 }, names: Array(size).fill('Otter') })!.round;
   expect([roundOf(0).nodes, roundOf(160).nodes]).toEqual([2, 24]);
@@ -64,10 +64,7 @@ test('WHATIF-8 a class that is too large or too small, or has unknown settings, 
   expect(from).not.toBe(to);
 });
 
-test.each(TEAM_LABS)(
-  'WHATIF-9 pages say that $name has no ‘What if?’ only if it has no messages',
-  async ({ name, load }) => {
-    const lab = withSystemModels(await load());
-    expect(whyNoWhatIf(name) !== undefined).toBe(Object.keys(lab.messages).length === 0);
-  },
-);
+test.each(TEAM_LABS)('pages say that $name has no ‘What if?’ only if it has no messages', async ({ name, load }) => {
+  const lab = withSystemModels(await load());
+  expect(whyNoWhatIf(name) !== undefined).toBe(Object.keys(lab.messages).length === 0);
+});

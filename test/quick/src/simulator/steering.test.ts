@@ -43,7 +43,7 @@ test('a message that the lab’s own rules lose can be delivered', () => {
   expect(after[number]).toMatchObject({ lost: null, arrivesAt: expect.any(Number) });
 });
 
-test('STEER-3 a delayed message arrives later, a repeated one twice', () => {
+test('a delayed message arrives later, a repeated one twice', () => {
   const arrivals: string[] = [];
   const [{ arrivesAt }] = messagesOf(didItArrive, CALM, []) as [NumberedMessage];
   const [delayed] = messagesOf(didItArrive, CALM, [{ message: 0, do: 'delay' }]);
@@ -54,7 +54,7 @@ test('STEER-3 a delayed message arrives later, a repeated one twice', () => {
   expect(arrivals.length - new Set(arrivals).size).toBe(1);
 });
 
-test('STEER-4 the stream loses nothing, but it can be late', () => {
+test('the stream loses nothing, but it can be late', () => {
   const [calm] = messagesOf(allOrNothing, {}, []);
   expect(messagesOf(allOrNothing, {}, [{ message: 0, do: 'lose' }])[0]).toEqual(calm);
   const [late] = messagesOf(allOrNothing, {}, [{ message: 0, do: 'delay' }]);
@@ -64,7 +64,7 @@ test('STEER-4 the stream loses nothing, but it can be late', () => {
 test.each([
   ['sender', 'crash', ['crash', 'start']],
   ['receiver', 'pause', ['pause', 'resume']],
-] as const)('STEER-5 the %s can %s at a message', (node, name, types) => {
+] as const)('the %s can %s at a message', (node, name, types) => {
   const seen: string[] = [];
   const messages = messagesOf(didItArrive, CALM, [{ message: 0, do: name, node }], {
     onEvent: ({ type, node: id, at }) =>

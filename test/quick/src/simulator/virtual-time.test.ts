@@ -4,7 +4,7 @@ import { Random } from '#src/node/runtime/random.ts';
 import { VirtualTime } from '#src/simulator/virtual-time.ts';
 
 describe('time', () => {
-  test('SIM-1 it stands at each call’s own moment, and at the end where it was told to stop', () => {
+  test('it stands at each call’s own moment, and at the end where it was told to stop', () => {
     const time = new VirtualTime();
     const called: string[] = [];
     const call = (name: string) => () => called.push(`${name} at ${time.now()}`);

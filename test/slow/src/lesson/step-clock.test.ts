@@ -19,7 +19,7 @@ function startRound(lab = MODEL_LABS.pairs) {
   return { room, part: student.part!, ownGroup, timeToResult };
 }
 
-test('LEAD-13 the class goes on without a group that is stuck, ten seconds after the others', () => {
+test('the class goes on without a group that is stuck, ten seconds after the others', () => {
   const { room, part, ownGroup } = startRound();
   // It never reports that it has heard.
   part.hasHeard = true;
@@ -29,7 +29,7 @@ test('LEAD-13 the class goes on without a group that is stuck, ten seconds after
   expect(room.activity.leftBehind).toEqual(ownGroup);
 });
 
-test('LEAD-13 no clock runs while fewer than half of the groups are through, and ‘Next’ goes on with those', () => {
+test('no clock runs while fewer than half of the groups are through, and ‘Next’ goes on with those', () => {
   const { room, timeToResult } = startRound();
   const [first, ...others] = room.activity.groups;
   for (const [id] of others) room.student(id!)!.part!.hasHeard = true;
@@ -39,7 +39,7 @@ test('LEAD-13 no clock runs while fewer than half of the groups are through, and
   expect(room.activity.groups.flat().filter((id) => !room.activity.gone.includes(id))).toEqual(first);
 });
 
-test('LEAD-13 a lone group that is stuck ends at ‘Next’, and nobody is left out', () => {
+test('a lone group that is stuck ends at ‘Next’, and nobody is left out', () => {
   const { room, part, timeToResult } = startRound(MODEL_LABS.anySize);
   part.hasHeard = true;
   expect(timeToResult()).toBeNull();
@@ -68,7 +68,7 @@ test('LEAD-14 a hidden page that claims a move for ever costs the lead one write
   expect(room.history.slice(writeCount).map(({ activity }) => activity.hurried)).toEqual([[room.people[0]!.id]]);
 });
 
-test('MOVE-2 a second press confirms the first, although the last student has moved in between', () => {
+test('a second press confirms the first, although the last student has moved in between', () => {
   const { room, part } = startRound(MODEL_LABS.anySize);
   [part.choosesAt, part.hasHeard] = [Infinity, true];
   room.time.runFor(10_000);
@@ -84,14 +84,14 @@ test('MOVE-2 a second press confirms the first, although the last student has mo
   expect(moves(leader.state).next?.kind).toBe('end early');
 });
 
-test('LEAD-13 no group is left behind once the teacher has injected a fault', () => {
+test('no group is left behind once the teacher has injected a fault', () => {
   const { room, part, timeToResult } = startRound();
   part.hasHeard = true;
   room.leader.roomState = update(room.leader.state, { type: 'disturbed' }).state.room;
   expect(timeToResult()).toBeNull();
 });
 
-test('LEAD-12 the time for which the leading page has slept doesn’t count against a group', () => {
+test('the time for which the leading page has slept doesn’t count against a group', () => {
   const { room, part } = startRound();
   part.hasHeard = true;
   room.runUntil(() => room.people.every((each) => each.part!.hasHeard));

@@ -48,7 +48,7 @@ test.each(['the-playlist', 'eight-fallacies'])(
   },
 );
 
-test('BOARD-27 one-story ends if a node reloads just when it has said that it has the opening', async () => {
+test('one-story ends if a node reloads just when it has said that it has the opening', async () => {
   const lab = (await labToSimulate('one-story'))!;
   const calm = { nodes: 2, reportLossShare: 0, isBrief: true };
   const stuck = Array.from({ length: tries(32, 96) }, (_, seed) => seed).filter((seed) => {

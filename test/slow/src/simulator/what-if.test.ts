@@ -13,7 +13,7 @@ const rumours = await courseLab('rumours');
 
 const CALM = { settings: { ...defaultSettings(didItArrive), loss: 0 }, nodes: 4, seed: 1, changes: [] };
 
-test('WHATIF-1 one lost reply changes the ending, and the story shows it', () => {
+test('one lost reply changes the ending, and the story shows it', () => {
   const before = whatIf(didItArrive, CALM);
   expect(before.result).toMatchInlineSnapshot(`"3 of you wanted one ticket each. The shop sold 3."`);
   const reply = before.messages.find(({ type }) => type === 'ticket')!;

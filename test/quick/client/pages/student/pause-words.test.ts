@@ -5,6 +5,6 @@ test.each<PauseFacts>([
   { pausedMs: 4_200, verdict: null, hasRefuted: true },
   { pausedMs: 5_000, verdict: 'suspect', hasRefuted: true },
   { pausedMs: 300_000, verdict: 'dead', hasRefuted: false },
-])('WAKE-5 a phone only says what its node knows (%j)', (facts) => {
+])('a phone only says what its node knows (%j)', (facts) => {
   expect(pauseSentences(facts)).toMatchSnapshot();
 });

@@ -16,14 +16,14 @@ function beliefsIf(otter: Partial<ObservedNode>) {
 }
 
 test.for<Partial<ObservedNode>>([{ state: 'crashed' }, { state: 'asleep' }, { watched: false }])(
-  'BELIEF-2 a node that is %j believes nothing',
+  'a node that is %j believes nothing',
   (otter) => {
     expect([...beliefsIf({}).keys()]).toEqual(IDS);
     expect([...beliefsIf(otter).keys()]).toEqual([CROW, HERON]);
   },
 );
 
-test('BELIEF-2 no node has a vote on itself, so one against one is no majority', () => {
+test('no node has a vote on itself, so one against one is no majority', () => {
   expect(majorityVerdictOn(OTTER, beliefsIf({}))).toEqual({
     id: OTTER,
     verdict: null,

@@ -17,7 +17,7 @@ function edits() {
   return { sent, answers, edits: new PendingChanges<Values>(() => ({ loss: 0.1 }), send) };
 }
 
-test('MESH-8 a change is sent at once, with the one under way, and shown until the server has it', async () => {
+test('a change is sent at once, with the one under way, and shown until the server has it', async () => {
   const { sent, answers, edits: made } = edits();
   const both = [made.set({ loss: 0.3 }), made.set({ latencyMs: 20 })];
   expect(sent).toEqual([{ loss: 0.3 }, { loss: 0.3, latencyMs: 20 }]);
@@ -27,7 +27,7 @@ test('MESH-8 a change is sent at once, with the one under way, and shown until t
   expect(made.current).toEqual({ loss: 0.1 });
 });
 
-test('MESH-8 what is refused stays as it was set, and does not keep the next one from being made', async () => {
+test('what is refused stays as it was set, and does not keep the next one from being made', async () => {
   const { sent, answers, edits: made } = edits();
   const refused = made.set({ loss: 9 });
   answers[0]!('Too much.');

@@ -18,21 +18,21 @@ test.each<[PresetId, Partial<PresetTarget>, string]>([
   ['bridge', { selectedIds: [b] }, '0231 4561'],
   ['minority', { selectedIds: [c] }, '20 13456'],
   ['minority', { selectedIds: [c, a] }, '20 13456'],
-])('MESH-9 the preset %s splits the class as it says', (id, change, sides) => {
+])('the preset %s splits the class as it says', (id, change, sides) => {
   const [step] = PRESETS.find((preset) => preset.id === id)!.changesFor(target(change));
   if (step?.do !== 'partition') throw new Error('no partition');
   const groups = step.groups.map((group) => group.map((each) => allIds.indexOf(each)).join(''));
   expect(groups.join(' ')).toBe(sides);
 });
 
-test('MESH-9 one way silences the way back alone, and keeps what lay upon it', () => {
+test('one way silences the way back alone, and keeps what lay upon it', () => {
   const oneWay = PRESETS.find(({ id }) => id === 'one-way')!;
   expect(oneWay.changesFor(target({ direction: { from: a, to: b } }))).toEqual([
     { do: 'links', rules: [{ from: b, to: a, latencyMs: 200, blackhole: true }] },
   ]);
 });
 
-test('MESH-9 presets ask for what they need, and for nothing that the server would refuse', () => {
+test('presets ask for what they need, and for nothing that the server would refuse', () => {
   for (const preset of PRESETS) expect(canApply(preset, target({}))).toBe(preset.needs === 'nothing');
   const full = target({ selectedIds: [a, b], direction: { from: a, to: b } });
   for (const step of PRESETS.flatMap((preset) => preset.changesFor(full)))

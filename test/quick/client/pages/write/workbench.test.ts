@@ -5,7 +5,7 @@ import { WebStorage } from '../../../../support/virtual/globals.ts';
 
 const LAB = 'undo-the-coffee';
 
-test('WRITE-12 code in another format is only used once its student has brought it back', async () => {
+test('code in another format is only used once its student has brought it back', async () => {
   vi.stubGlobal('localStorage', new WebStorage());
   // Its sandboxes make their frames at once, but nothing runs in them here.
   vi.stubGlobal('document', { createElement: () => ({ sandbox: new Set() }), body: { append() {} } });

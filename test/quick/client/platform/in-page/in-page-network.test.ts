@@ -84,7 +84,7 @@ describe.each([1, 2])('on %i threads', (threads) => {
     });
   });
 
-  test('INPAGE-1 a tab is only reached in memory while it lives in this page', async () => {
+  test('a tab is only reached in memory while it lives in this page', async () => {
     const [ofA, ofB] = networksOn(threads);
     expect(isInMemory(ofA)).toBe(false);
     const detach = ofB.attach(B);
@@ -121,7 +121,7 @@ describe.each([1, 2])('on %i threads', (threads) => {
   });
 });
 
-test('INPAGE-1 a worker learns of the tabs that were in the page before it started', async () => {
+test('a worker learns of the tabs that were in the page before it started', async () => {
   const [page, worker] = [new InPageNetwork(nextTask), new InPageNetwork(nextTask)];
   page.withFallback(NO_WEBRTC).attach(B);
   join(page, worker);
@@ -129,7 +129,7 @@ test('INPAGE-1 a worker learns of the tabs that were in the page before it start
   expect(isInMemory(worker.withFallback(NO_WEBRTC))).toBe(true);
 });
 
-test('INPAGE-1 a new worker replaces the last one: its tabs are forgotten, and packets for them are dropped', async () => {
+test('a new worker replaces the last one: its tabs are forgotten, and packets for them are dropped', async () => {
   const [page, first] = [new InPageNetwork(nextTask), new InPageNetwork(nextTask)];
   join(page, first);
   const { caller } = await connected([page.withFallback(NO_WEBRTC), first.withFallback(NO_WEBRTC)]);
@@ -139,7 +139,7 @@ test('INPAGE-1 a new worker replaces the last one: its tabs are forgotten, and p
   expect([posted.mock.calls.length, isInMemory(page.withFallback(NO_WEBRTC))]).toEqual([0, false]);
 });
 
-test('INPAGE-1 an offer of WebRTC fails the attempt, so that the next one can be made in memory', () => {
+test('an offer of WebRTC fails the attempt, so that the next one can be made in memory', () => {
   const [network] = networksOn(1);
   network.attach(B);
   const heard: string[] = [];
@@ -167,7 +167,7 @@ test('nothing arrives within a send, and slow receivers leave the thread time fo
   expect(arrived).toEqual([0, 2, 4, 6]);
 });
 
-test('INPAGE-4 a timer doesn’t overtake the messages that are waiting, and runs at once if there are none', async () => {
+test('a timer doesn’t overtake the messages that are waiting, and runs at once if there are none', async () => {
   const network = new InPageNetwork(nextTask);
   const { caller, heard } = await connected([network.withFallback(NO_WEBRTC), network.withFallback(NO_WEBRTC)]);
   const heardCounts: number[] = [];
@@ -179,7 +179,7 @@ test('INPAGE-4 a timer doesn’t overtake the messages that are waiting, and run
   expect(heardCounts).toEqual([0, 2]);
 });
 
-describe('INPAGE-3 on a thread that takes 10 ms for each message', () => {
+describe('on a thread that takes 10 ms for each message', () => {
   async function connectedSlowly(onMessage = () => {}) {
     let now = 0;
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);

@@ -85,7 +85,7 @@ test('SHARED-2 one node’s error doesn’t keep the others waiting for their wr
   expect([done.mock.calls.length, reported.mock.calls]).toEqual([1, [[new Error('a bug')]]]);
 });
 
-test('SHARED-3 if the database fails, every node that is still there is told, and none gets a disk again', async () => {
+test('if the database fails, every node that is still there is told, and none gets a disk again', async () => {
   const { a, b, partOf, lost } = await open();
   (await partOf(2)).close();
   vi.spyOn(IDBDatabase.prototype, 'transaction').mockImplementation(() => {

@@ -22,7 +22,7 @@ async function openWithEntry() {
 const write = (disk: TabDisk, key: string, value: Json) =>
   new Promise<void>((resolve) => disk.write([{ key, value }], resolve));
 
-test('DISK-1 a database that was closed is opened again, each time, and loses nothing', async () => {
+test('a database that was closed is opened again, each time, and loses nothing', async () => {
   const { disk, lost, closeBehindItsBack } = await openWithEntry();
   closeBehindItsBack();
   await Promise.all([write(disk, 'term', 1), write(disk, 'term', 2)]);
@@ -34,7 +34,7 @@ test('DISK-1 a database that was closed is opened again, each time, and loses no
 test.each([
   ['finds', true, { vote: 'Heron' }],
   ['with amnesia forgets', false, {}],
-])('DISK-1 a restart %s a write that needed a second try', async (_what, keep, found) => {
+])('a restart %s a write that needed a second try', async (_what, keep, found) => {
   const { disk, transactions } = await openWithEntry();
   transactions.mockImplementationOnce(() => {
     throw new DOMException('Connection to Indexed Database server lost.', 'UnknownError');
@@ -90,7 +90,7 @@ test('DISK-3 a duplicated tab that only opens the disk takes nothing from the or
   expect(lost).toEqual([]);
 });
 
-test('DISK-4 a disk in another format is replaced by an empty one, which works', async () => {
+test('a disk in another format is replaced by an empty one, which works', async () => {
   const entry = { order: 0, value: 'Otter' };
   const other = await openDB(nameOfDatabase(), 1, { upgrade: (created) => void created.createObjectStore('entries') });
   await other.put('entries', entry, 'vote');

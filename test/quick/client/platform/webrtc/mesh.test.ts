@@ -204,7 +204,7 @@ describe('LINKS-14 a call that a neighbour passes on', () => {
   });
 });
 
-test('LINKS-15 a tab that keeps calling is heard ten times in ten seconds', async () => {
+test('a tab that keeps calling is heard ten times in ten seconds', async () => {
   const room = new Room(2);
   await room.runFor(200);
   const [mesh, other] = room.meshes as [Mesh, Mesh];
@@ -226,7 +226,7 @@ test('a browser that makes no more connections is asked again until it does', as
 });
 
 describe('links that nodes choose', () => {
-  test('LINKS-1 as long as a node says nothing, everybody is linked to everybody', async () => {
+  test('as long as a node says nothing, everybody is linked to everybody', async () => {
     const room = new Room(3);
     await room.runFor(200);
     expect(room.links().join(' ')).toBe('1,2 0,2 0,1');
@@ -308,7 +308,7 @@ describe('links that nodes choose', () => {
     expect(room.links()).toEqual([[1], [0]]);
   });
 
-  test('LINKS-8 contacts are other nodes that are plugged in, and there as far as anybody knows', () => {
+  test('contacts are other nodes that are plugged in, and there as far as anybody knows', () => {
     const room = new Room(3, 1);
     const [mesh] = room.meshes;
     expect(mesh!.contacts()).toEqual([1, 2].map(testNodeId));
@@ -319,7 +319,7 @@ describe('links that nodes choose', () => {
     expect(mesh!.contacts()).toEqual([testNodeId(2)]);
   });
 
-  test('LINKS-9 after a crash nobody is wanted until the next incarnation says so', async () => {
+  test('after a crash nobody is wanted until the next incarnation says so', async () => {
     const room = new Room(2);
     room.choose(0, [1]);
     room.choose(1, []);
@@ -438,7 +438,7 @@ describe('what a tab believes of the others', () => {
     },
   );
 
-  test('LINKS-17 of itself, a tab may say anything but its role, its face and, without a server, somebody else’s name', () => {
+  test('of itself, a tab may say anything but its role, its face and, without a server, somebody else’s name', () => {
     const room = new Room(2);
     const [mesh] = room.meshes;
     const [self, other] = [testNodeId(0), testNodeId(1)];
@@ -481,7 +481,7 @@ describe('what a tab believes of the others', () => {
     expect(mesh.member(testNodeId(7))).toEqual(member(7, { incarnation: 2 }));
   });
 
-  test('LINKS-20 a node can’t vanish from the teacher’s page by saying goodbye to it alone', async () => {
+  test('a node can’t vanish from the teacher’s page by saying goodbye to it alone', async () => {
     const room = new Room(1, 1);
     await room.runFor(200);
     const [node, observer] = room.meshes as [Mesh, Mesh];
@@ -529,32 +529,26 @@ describe.each([
     return { room, cutter, peer, cutBy: () => [cutter.cutBy(peer.self), peer.cutBy(cutter.self)] };
   }
 
-  test.each([true, false])(
-    'LINKS-21 closes at both ends, and opens soon after mending (server: %s)',
-    async (hasServer) => {
-      const { room, cutter, peer, cutBy } = await withCut({ hasServer });
-      const signals = room.signals.length;
-      await room.runFor(LONG_MS);
-      expect([room.links(), cutBy(), room.signals.length]).toEqual([CUT, ['self', 'peer'], signals]);
-      expect(room.heard[other]!.at(-1)).toBe(`down ${one} cut`);
-      cutter.setCut(peer.self, false);
-      await room.runFor(500);
-      expect([room.links(), cutBy()]).toEqual([WHOLE, [null, null]]);
-    },
-  );
+  test.each([true, false])('closes at both ends, and opens soon after mending (server: %s)', async (hasServer) => {
+    const { room, cutter, peer, cutBy } = await withCut({ hasServer });
+    const signals = room.signals.length;
+    await room.runFor(LONG_MS);
+    expect([room.links(), cutBy(), room.signals.length]).toEqual([CUT, ['self', 'peer'], signals]);
+    expect(room.heard[other]!.at(-1)).toBe(`down ${one} cut`);
+    cutter.setCut(peer.self, false);
+    await room.runFor(500);
+    expect([room.links(), cutBy()]).toEqual([WHOLE, [null, null]]);
+  });
 
-  test.each([true, false])(
-    'LINKS-22 stays cut if the other end forgets it, and calls (server: %s)',
-    async (hasServer) => {
-      const { room, peer, cutBy } = await withCut({ hasServer });
-      peer.mendAll();
-      expect(cutBy()).toEqual(['self', null]);
-      await room.runFor(LONG_MS);
-      expect([room.links(), cutBy()]).toEqual([CUT, ['self', 'peer']]);
-    },
-  );
+  test.each([true, false])('stays cut if the other end forgets it, and calls (server: %s)', async (hasServer) => {
+    const { room, peer, cutBy } = await withCut({ hasServer });
+    peer.mendAll();
+    expect(cutBy()).toEqual(['self', null]);
+    await room.runFor(LONG_MS);
+    expect([room.links(), cutBy()]).toEqual([CUT, ['self', 'peer']]);
+  });
 
-  test('LINKS-22 stays cut until both ends have mended it, if both have cut it', async () => {
+  test('stays cut until both ends have mended it, if both have cut it', async () => {
     const { room, cutter, peer, cutBy } = await withCut();
     peer.setCut(cutter.self, true);
     cutter.setCut(peer.self, false);
@@ -565,7 +559,7 @@ describe.each([
     expect(room.links()).toEqual(WHOLE);
   });
 
-  test('LINKS-21 opens if it was mended while the other end was unplugged', async () => {
+  test('opens if it was mended while the other end was unplugged', async () => {
     const { room, cutter, peer } = await withCut();
     peer.setSelf(member(other, { plugged: false }));
     cutter.updateMember(member(other, { plugged: false }));
@@ -576,7 +570,7 @@ describe.each([
     expect(room.links()).toEqual(WHOLE);
   });
 
-  test('LINKS-21 opens again in a large class, where only the other end needs it', async () => {
+  test('opens again in a large class, where only the other end needs it', async () => {
     const { room, cutter, peer } = await withCut();
     room.choose(one, [2]);
     room.choose(other, [one, 2]);
@@ -586,7 +580,7 @@ describe.each([
     expect(room.links()).toEqual(WHOLE);
   });
 
-  test('LINKS-22 a flood of calls gets ten replies, so the server doesn’t punish the wrong tab', async () => {
+  test('a flood of calls gets ten replies, so the server doesn’t punish the wrong tab', async () => {
     const { room, cutter, peer } = await withCut();
     for (let i = 0; i < 500; i++) cutter.receiveSignal('server', peer.self, `zz${i}`, { type: 'knock' });
     const replies = room.signals.filter((type) => type === 'cut').length;
@@ -595,7 +589,7 @@ describe.each([
   });
 });
 
-describe('LINKS-26 a probe', () => {
+describe('a probe', () => {
   test('leaves a link in doubt until the other end has answered', async () => {
     const room = new Room(2);
     await room.runFor(200);

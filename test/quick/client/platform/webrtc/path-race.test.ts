@@ -42,7 +42,7 @@ function startBoth(calls: boolean, trustsDirectPath = true) {
   return { ...started, direct: made[0]!, relayed: made[1]! };
 }
 
-test('LINKS-23 the relay is left alone while nobody answers, signals still arrive, or there’s a path', () => {
+test('the relay is left alone while nobody answers, signals still arrive, or there’s a path', () => {
   const { time, race } = start(true);
   time.runFor(10 * HEAD_START_MS);
   for (let i = 0; i < 3; i++) {
@@ -54,7 +54,7 @@ test('LINKS-23 the relay is left alone while nobody answers, signals still arriv
   expect(made.map(({ configuration }) => configuration)).toEqual([{ iceServers: [{ urls: 'stun:10.0.0.1:3478' }] }]);
 });
 
-test.each([true, false])('LINKS-23 in a crowded page, the relayed connection replaces the direct one', (calls) => {
+test.each([true, false])('in a crowded page, the relayed connection replaces the direct one', (calls) => {
   const { time, race, heard } = start(calls, true, () => false);
   race.signal(calls ? ANSWER : RELAYED_OFFER);
   time.runFor(HEAD_START_MS);
@@ -63,7 +63,7 @@ test.each([true, false])('LINKS-23 in a crowded page, the relayed connection rep
   expect(heard).toEqual(['open']);
 });
 
-test('LINKS-23 the longer the answer took, the longer is the head start', () => {
+test('the longer the answer took, the longer is the head start', () => {
   const { time, race } = start(true);
   time.runFor(2_000);
   race.signal(ANSWER);
@@ -73,7 +73,7 @@ test('LINKS-23 the longer the answer took, the longer is the head start', () => 
   expect(made).toHaveLength(2);
 });
 
-test('LINKS-23 without a path, the relayed connection wins, and the direct one closes unheard', () => {
+test('without a path, the relayed connection wins, and the direct one closes unheard', () => {
   const { race, heard, direct, relayed } = startBoth(true);
   relayed.listener.signal({ type: 'offer', sdp: '' });
   race.signal({ ...ANSWER, viaRelay: true });
@@ -87,7 +87,7 @@ test('LINKS-23 without a path, the relayed connection wins, and the direct one c
   ]);
 });
 
-test('LINKS-23 a direct connection that was only slow wins, even if the relayed one opens first', () => {
+test('a direct connection that was only slow wins, even if the relayed one opens first', () => {
   const { race, heard, direct, relayed } = startBoth(true);
   direct.hasPath = true;
   relayed.listener.open();
@@ -96,14 +96,14 @@ test('LINKS-23 a direct connection that was only slow wins, even if the relayed 
   expect([heard, race.winner]).toEqual([['open'], direct]);
 });
 
-test('LINKS-23 after a timeout, a direct path that never opens doesn’t hold up the relay again', () => {
+test('after a timeout, a direct path that never opens doesn’t hold up the relay again', () => {
   const { race, direct, relayed } = startBoth(true, false);
   direct.hasPath = true;
   relayed.listener.open();
   expect(race.winner).toBe(relayed);
 });
 
-test('LINKS-23 the called side takes the connection on which the caller speaks', () => {
+test('the called side takes the connection on which the caller speaks', () => {
   const { race, heard, direct, relayed } = startBoth(false);
   direct.listener.open();
   relayed.listener.open();
@@ -112,7 +112,7 @@ test('LINKS-23 the called side takes the connection on which the caller speaks',
   expect([heard, race.winner, direct.isClosed]).toEqual([['open', 'message'], relayed, true]);
 });
 
-test('LINKS-23 if the browser gives up, the relay is tried at once, and the attempt only ends with both', () => {
+test('if the browser gives up, the relay is tried at once, and the attempt only ends with both', () => {
   const { heard } = start(true);
   made[0]!.listener.close('unreachable');
   expect([made.length, heard]).toEqual([2, []]);
@@ -120,7 +120,7 @@ test('LINKS-23 if the browser gives up, the relay is tried at once, and the atte
   expect(heard).toEqual(['unreachable']);
 });
 
-test('LINKS-15 a flood of relayed offers makes one connection, and none once the link is open', () => {
+test('a flood of relayed offers makes one connection, and none once the link is open', () => {
   const { race } = startBoth(false);
   race.signal(RELAYED_OFFER);
   expect(made).toHaveLength(2);

@@ -23,7 +23,7 @@ test.each(['Nguyễn'.normalize('NFD'), 'လျှော့', 'בְּרֵאשִ�
   },
 );
 
-test('TRACE-23 a student who cuts links all the time displaces nobody else’s orders', () => {
+test('a student who cuts links all the time displaces nobody else’s orders', () => {
   const trace = new TraceBuilder().did(HONEST, 0, { type: 'order', title: 'splits', version: 1, under: null });
   for (let at = 1; at <= 2 * MAX_ORDERS; at++)
     trace.did(LIAR, at, { type: 'order', title: `cut ${at}`, version: null, under: null });
@@ -34,7 +34,7 @@ test('TRACE-23 a student who cuts links all the time displaces nobody else’s o
   expect([titles[0], titles.at(-1), titles.length]).toEqual(['splits', `cut ${2 * MAX_ORDERS}`, MAX_ORDERS]);
 });
 
-test('TRACE-24 many messages with one number aren’t all compared with each other', () => {
+test('many messages with one number aren’t all compared with each other', () => {
   const workFor = (count: number) => {
     const trace = new TraceBuilder();
     const message = { protocol: 'x', message: 1, bytes: 1 };

@@ -52,7 +52,7 @@ async function read(from: Recording) {
 }
 
 describe('a recording', () => {
-  test('REC-1 what is exported is a trace file of all that happened, and opens as the same traceIndex', async () => {
+  test('what is exported is a trace file of all that happened, and opens as the same traceIndex', async () => {
     const sut = await recorded(EVENTS);
     const { node } = EVENTS[0]!;
     sut.describeNode(node, 'Fox', 'Owl');
@@ -65,7 +65,7 @@ describe('a recording', () => {
     expect(nodes.find(({ id }) => id === node)).toMatchObject({ name: 'Fox', face: 'Owl' });
   });
 
-  test('REC-1 it saves by itself, with what nodes say of their telling', async () => {
+  test('it saves by itself, with what nodes say of their telling', async () => {
     const sut = await recorded([]);
     sut.addEvent(EVENTS[0]!);
     const told = { at: 9, level: 0, events: 1, lost: 0, leftOut: new Map() };
@@ -78,7 +78,7 @@ describe('a recording', () => {
     expect(accounts.join(' ')).toBe('10,2 11,1');
   });
 
-  test('REC-1 a save that throws doesn’t keep later events from being saved', async () => {
+  test('a save that throws doesn’t keep later events from being saved', async () => {
     const onChange = vi.fn();
     const sut = await recorded([], { onChange });
     sut.addEvent(EVENTS[0]!);
@@ -90,7 +90,7 @@ describe('a recording', () => {
     expect((await read(sut)).events).toEqual(EVENTS.slice(0, 2));
   });
 
-  test('REC-2 a reloaded page goes on with it, and what is told again is in it once', async () => {
+  test('a reloaded page goes on with it, and what is told again is in it once', async () => {
     const half = EVENTS.length >> 1;
     await (await recorded(EVENTS.slice(0, half))).stop();
     const sut = recording();
@@ -100,7 +100,7 @@ describe('a recording', () => {
     expect((await read(sut)).events).toEqual(EVENTS);
   });
 
-  test('REC-2 another room, another page or another day is another recording', async () => {
+  test('another room, another page or another day is another recording', async () => {
     await recorded(EVENTS.slice(0, 3));
     const eventsOf = async (room: RoomCode, by: typeof A) => {
       const sut = recording();
@@ -114,7 +114,7 @@ describe('a recording', () => {
     expect(await eventsOf(TEST_ROOM, TEACHER)).toBe(0);
   });
 
-  test('REC-2 a recording in another format stays as it is, and the page says that a new one begins', async () => {
+  test('a recording in another format stays as it is, and the page says that a new one begins', async () => {
     await (await recorded(EVENTS.slice(0, 3))).stop();
     const { format: _format, recordedBy: by, ...sharedFields } = (await store.list())[0]!;
     const other = { ...sharedFields, by } as unknown as RecordingInfo;
@@ -126,7 +126,7 @@ describe('a recording', () => {
     expect(await store.list()).toContainEqual(other);
   });
 
-  test('REC-3 where there is no room for more, other lessons go first, the oldest at the head', async () => {
+  test('where there is no room for more, other lessons go first, the oldest at the head', async () => {
     for (const room of [OTHER_ROOM, 'TETHEA', 'TETHEC'] as RoomCode[]) {
       time.runFor(1);
       await recorded([EVENTS[0]!], { room });
@@ -142,7 +142,7 @@ describe('a recording', () => {
     );
   });
 
-  test('REC-3 then its own oldest part, and it says so', async () => {
+  test('then its own oldest part, and it says so', async () => {
     const sut = await recorded([], { limits: { maxBytes: 1e9, maxEvents: 10 } });
     for (let i = 0; i < 24; i += 4) {
       for (const event of EVENTS.slice(i, i + 4)) sut.addEvent(event);
@@ -168,7 +168,7 @@ describe('a recording', () => {
     expect(opened.ok && boardsOf(opened.traceIndex).edition(0).edits).toHaveLength(2);
   });
 
-  test('REC-4 where the browser keeps nothing it lasts as long as the page, and says so', async () => {
+  test('where the browser keeps nothing it lasts as long as the page, and says so', async () => {
     const openStore = () => Promise.reject(new Error('private window'));
     const sut = await recorded(EVENTS, { openStore });
     expect((await read(sut)).events).toEqual(EVENTS);
@@ -177,7 +177,7 @@ describe('a recording', () => {
     );
   });
 
-  test('REC-3 a full device gives up other lessons one at a time, the oldest first', async () => {
+  test('a full device gives up other lessons one at a time, the oldest first', async () => {
     for (const room of ['AAAAAA', 'BBBBBB', 'CCCCCC'] as RoomCode[]) {
       await recorded([EVENTS[0]!], { room });
       time.runFor(1_000);
@@ -197,7 +197,7 @@ describe('a recording', () => {
       return [sut.view().events, left.join(' ')];
     };
     expect(await saved(EVENTS[5]!)).toEqual([6, `BBBBBB CCCCCC ${TEST_ROOM}`]);
-    // REC-4 Deleting wouldn't help if the disk is broken.
+    // Deleting wouldn't help if the disk is broken.
     [room, error] = [0, new DOMException('a bad sector', 'UnknownError')];
     expect(await saved(EVENTS[6]!)).toEqual([6, `BBBBBB CCCCCC ${TEST_ROOM}`]);
     expect(sut.view()).toMatchObject({ dropped: 1 });

@@ -29,7 +29,7 @@ function watchedPhone() {
   return { time, phone, sleepers, hide, depth: () => sleepers.depthOf(id) };
 }
 
-test('SLEEP-1 a phone that says it’s hidden is asleep at once, also without a link, until it says otherwise', () => {
+test('a phone that says it’s hidden is asleep at once, also without a link, until it says otherwise', () => {
   const { time, phone, sleepers, hide, depth } = watchedPhone();
   expect(depth()).toBeNull();
   hide(true);
@@ -45,7 +45,7 @@ test('SLEEP-1 a phone that says it’s hidden is asleep at once, also without a 
   expect([depth(), sleepers.endedSleeps]).toEqual([null, [{ id, lengthMs: 90_000, wasAnnounced: true }]]);
 });
 
-test('SLEEP-2 a page that falls silent is asleep within five seconds', () => {
+test('a page that falls silent is asleep within five seconds', () => {
   const { time, phone, depth } = watchedPhone();
   phone.isRunning = false;
   time.runFor(2_000);

@@ -124,7 +124,7 @@ describe('REC-6 a recording that no lesson can have left is refused with a reaso
   });
 });
 
-describe('REC-7 a lab that can’t be shown is left out, and the page says so', () => {
+describe('a lab that can’t be shown is left out, and the page says so', () => {
   const hugeSettings = Object.fromEntries(Object.keys(SETTINGS).map((name) => [name, 1e9]));
 
   test.each<[string, object]>([
@@ -165,7 +165,7 @@ describe('REC-7 a lab that can’t be shown is left out, and the page says so', 
   });
 });
 
-test('REC-8 a recording’s names, texts and lists are cut to what a page can draw', async () => {
+test('a recording’s names, texts and lists are cut to what a page can draw', async () => {
   const tower = `x${'\u0301'.repeat(150)}`;
   const under = { node: { unpluggedBy: tower }, links: Array(10_000).fill({ to: B, rule: {} }) };
   const { events } = new TraceBuilder()

@@ -114,17 +114,17 @@ const kindsOf = (acts: readonly Act[]) => acts.map(({ kind }) => kind);
 const sentencesIn = (text: string, all: readonly string[] = SENTENCES) =>
   all.filter((sentence) => text.includes(sentence)).sort((a, b) => text.indexOf(a) - text.indexOf(b));
 
-test('ALIVE-1 they take seconds to answer, and don’t all do so at once', () => {
+test('they take seconds to answer, and don’t all do so at once', () => {
   const times = new Class(28, { question: QUESTION }).run(MINUTE_MS).map(({ atMs }) => atMs);
   expect(Math.min(...times)).toBeGreaterThanOrEqual(1_000);
   expect(times.at(-1)! - times[0]!).toBeGreaterThan(4_000);
 });
 
-test('ALIVE-1 they do nothing that the page doesn’t offer', () => {
+test('they do nothing that the page doesn’t offer', () => {
   expect(new Class(28, { live: { offers: [], neighbourIds: [] } }).run(5 * MINUTE_MS)).toEqual([]);
 });
 
-test('ALIVE-2 the same seed gives the same lesson, and another seed another', () => {
+test('the same seed gives the same lesson, and another seed another', () => {
   const lesson = (seed: number) => {
     const students = new Class(28, { question: QUESTION, mayPullPlugs: true }, { seed });
     return [TEXT, LIVE].map((screen) => students.run(MINUTE_MS, screen));
@@ -155,7 +155,7 @@ describe('a question', () => {
   });
 });
 
-test('ALIVE-4 in a class lab, each does once what a step offers, and no two add the same thing', () => {
+test('in a class lab, each does once what a step offers, and no two add the same thing', () => {
   const students = new Class(28, {});
   const added: string[] = [];
   const add = (item: string) => ({ do: 'insert', key: 'things', position: added.push(item), item }) as const;
@@ -194,7 +194,7 @@ describe('in a class lab', () => {
   });
 });
 
-describe('ALIVE-4 in the live class’s text', () => {
+describe('in the live class’s text', () => {
   test.each([6, 100])('one of %i after the other adds a sentence, two words at a time, and it stays whole', (size) => {
     const students = new Class(size, TEXT);
     const typed = students.run(2 * MINUTE_MS);
@@ -228,7 +228,7 @@ describe('ALIVE-4 in the live class’s text', () => {
   });
 });
 
-test('ALIVE-9 in the live class, they add one thing at a time, and mend each link before they cut the next', () => {
+test('in the live class, they add one thing at a time, and mend each link before they cut the next', () => {
   const live = { offers: ['cake', 'bike'], neighbourIds: [REAL_STUDENT, testNodeId(1), testNodeId(2)] };
   const acts = new Class(28, { live }).run(3 * MINUTE_MS);
   const times = only('thing', acts).map(({ atMs }) => atMs);
@@ -244,7 +244,7 @@ test('if they may, one pulls the leader’s plug', () => {
   expect(pulls).toMatchObject([{ kind: 'pull', what: testNodeId(3) }]);
 });
 
-describe('ALIVE-6 a real student', () => {
+describe('a real student', () => {
   test('is never unplugged by them, even as the leader', () => {
     const students = new Class(2, { mayPullPlugs: true, leader: REAL_STUDENT });
     for (let pull = 0; pull < 10; pull++) students.run(MINUTE_MS, { isAnyPlugOut: false });
@@ -258,7 +258,7 @@ describe('ALIVE-6 a real student', () => {
   });
 });
 
-describe('ALIVE-7 when they’re told to keep quiet', () => {
+describe('when they’re told to keep quiet', () => {
   test('they stop at once, also in the middle of a sentence', () => {
     const students = new Class(28, { ...TEXT, question: QUESTION, mayPullPlugs: true });
     expect(kindsOf(students.run(5_000))).toContain('type');
@@ -276,7 +276,7 @@ describe('ALIVE-7 when they’re told to keep quiet', () => {
   });
 });
 
-describe('ALIVE-8', () => {
+describe('habits', () => {
   test.each([0, 28, 56])('the 28 seats from seat %i on have every habit, and half of them have none', (first) => {
     const habits = Array.from({ length: 28 }, (_, seat) => habitOf(first + seat)).filter((habit) => habit !== null);
     expect([habits.length, new Set(habits).size]).toEqual([14, 6]);

@@ -9,7 +9,7 @@ import type { RoomCode } from '#src/node/vocabulary.ts';
 import { TEST_ROOM } from '../../../../support/node-ids.ts';
 
 test.each([{ count: 0 }, { count: 100, alive: true, habits: true, seed: 'Monday' }, { count: 12, webrtc: true }])(
-  'MATES-1 %j is accepted',
+  '%j is accepted',
   (changes) => expect(checkedSettings({ ...NO_SIMULATED_STUDENTS, ...changes })).toMatchObject(changes),
 );
 
@@ -22,13 +22,13 @@ test.each([
   { alive: 'yes' },
   { seed: null },
   { habit: true },
-])('MATES-1 %j is refused, with the reason', (changes) => {
+])('%j is refused, with the reason', (changes) => {
   const check = () => checkedSettings({ ...NO_SIMULATED_STUDENTS, ...changes });
   expect(check).toThrow(RangeError);
   expect(check).toThrowErrorMatchingSnapshot();
 });
 
-test('MATES-1 a reloaded page finds the settings of its own room, unless they’re damaged', () => {
+test('a reloaded page finds the settings of its own room, unless they’re damaged', () => {
   let stored: string | null = null;
   vi.stubGlobal('sessionStorage', {
     getItem: () => stored,

@@ -155,7 +155,7 @@ describe('the incarnations of a node in a tab', () => {
     expect(lifecycle.protocols!.host.disk.keys()).toEqual([]);
   });
 
-  test('NODE-9 a pause ends by itself, and a second one replaces what was left', async () => {
+  test('a pause ends by itself, and a second one replaces what was left', async () => {
     const { lifecycle, time, told } = tabWithTeacher();
     await lifecycle.start();
     lifecycle.pause(1_000);

@@ -14,7 +14,7 @@ function seen(state: MemberState | null, { present = true, cut = false } = {}) {
   return viewPeer(member, undefined, cut ? 'teacher' : null, state === null ? undefined : held.view(0), () => 'Heron');
 }
 
-test('PEER-1 what the membership holds counts, whatever the server says of its socket', () => {
+test('what the membership holds counts, whatever the server says of its socket', () => {
   for (const present of [true, false]) {
     expect(seen('dead', { present }).verdict).toBe('dead');
     expect(seen('alive', { present }).verdict).toBe('alive');
@@ -23,7 +23,7 @@ test('PEER-1 what the membership holds counts, whatever the server says of its s
   expect(seen('suspect')).toMatchObject({ verdict: 'suspect', suspectedBy: ['Heron'] });
 });
 
-test('PEER-2 one that no node has told of lives by the word of the server, unless a cut lies between', () => {
+test('one that no node has told of lives by the word of the server, unless a cut lies between', () => {
   expect(seen(null).verdict).toBe('alive');
   expect(seen(null, { present: false }).verdict).toBe('suspect');
   expect(seen(null, { cut: true })).toMatchObject({ verdict: 'suspect', link: 'cut' });

@@ -113,7 +113,7 @@ const eventsOf = ({ node }: Tab) => watching.traceIndex.causality.eventsOf(node)
 const ticks = (tab: Tab) => eventsOf(tab).map(tickOf);
 const accountOf = ({ node }: Tab) => watching.traceIndex.accounts().get(node);
 
-test('TELL-2 nothing is told to nobody; then all that happens, and of what was before all but messages', () => {
+test('nothing is told to nobody; then all that happens, and of what was before all but messages', () => {
   const a = new Tab(0);
   a.did({ type: 'start' });
   a.sends(testNodeId(1), 3);
@@ -127,7 +127,7 @@ test('TELL-2 nothing is told to nobody; then all that happens, and of what was b
   expect(accountOf(a)).toEqual({ told: 4, leftOut: 0, lost: 0, level: 0 });
 });
 
-test('TELL-11 in a lecture, heartbeats wait and are sampled, but a lab’s messages come at once, lost ones included', () => {
+test('in a lecture, heartbeats wait and are sampled, but a lab’s messages come at once, lost ones included', () => {
   const [a, b] = [new Tab(0), new Tab(1)];
   a.classSize = b.classSize = 150;
   a.round = null;
@@ -143,7 +143,7 @@ test('TELL-11 in a lecture, heartbeats wait and are sampled, but a lab’s messa
   expect(accountOf(a)!.leftOut).toBeGreaterThan(90);
 });
 
-test('TELL-11 while teams play, all messages come, in a third of the batches, and a report doesn’t wait', () => {
+test('while teams play, all messages come, in a third of the batches, and a report doesn’t wait', () => {
   const a = new Tab(0);
   a.round = 'in teams';
   link(a);
@@ -173,7 +173,7 @@ test('TELL-3 after a link was lost it goes on where it was', () => {
   expect([ticks(a), accountOf(a)!.told]).toEqual([[1, 2, 3, 4, 5, 6, 7], 7]);
 });
 
-test('TELL-4 TELL-5 beyond the budget both ends keep the same half of the messages, and all that is rare', () => {
+test('TELL-4 beyond the budget both ends keep the same half of the messages, and all that is rare', () => {
   const [a, b] = [new Tab(0), new Tab(1)];
   link(a, b);
   const messages = EVENTS_PER_SECOND * 0.75;
@@ -219,7 +219,7 @@ test('TELL-4 a lab’s own messages are told even after a pause, when everything
   expect(eventsOf(a).filter((event) => isMessageEvent(event) && event.protocol === 'sleeping-holder')).toHaveLength(10);
 });
 
-test('TELL-5 what the recorder lost while the way was busy is said', () => {
+test('what the recorder lost while the way was busy is said', () => {
   const a = new Tab(0, 100);
   link(a);
   a.way = 'busy';
@@ -231,7 +231,7 @@ test('TELL-5 what the recorder lost while the way was busy is said', () => {
   expect(accountOf(a)).toMatchObject({ told: 100, lost: 150 });
 });
 
-test('TELL-6 garbage is counted and changes nothing, nor does an event that comes again', () => {
+test('garbage is counted and changes nothing, nor does an event that comes again', () => {
   const a = new Tab(0);
   link(a);
   watching.receiveBatch(a.node, Uint8Array.of(1, 2, 3));
@@ -243,7 +243,7 @@ test('TELL-6 garbage is counted and changes nothing, nor does an event that come
   expect([ticks(a), seen.length]).toEqual([[1, 2, 3], 3]);
 });
 
-test('TELL-6 of a text that would freeze a page, only the beginning is taken', () => {
+test('of a text that would freeze a page, only the beginning is taken', () => {
   const a = new Tab(0);
   const long = 'x'.repeat(15_000);
   link(a);
@@ -281,7 +281,7 @@ test('TELL-9 only the teacher’s page gets a CRDT that a student offers, and it
   expect(offer(Object.assign(new Tab(1), { isWatchedByTeacher: false }))).toEqual([]);
 });
 
-test('WATCHED-8 large events use up their node’s rate by their size', () => {
+test('large events use up their node’s rate by their size', () => {
   const tab = new Tab(0);
   link(tab);
   const detail = { seen: 'x'.repeat(30_000) };
@@ -304,7 +304,7 @@ test('WATCHED-1 what a node has of a hundred authors arrives whole', () => {
   expect(annotations).toMatchObject([{ seen }]);
 });
 
-test('TELL-2 a teacher’s page that comes late gets the last round, though the recorder has dropped it', () => {
+test('a teacher’s page that comes late gets the last round, though the recorder has dropped it', () => {
   const a = new Tab(0, 5);
   for (const detail of [{ round: 1 }, { round: 1 }, { round: 2 }, { round: 2 }])
     a.did({ type: 'annotation', protocol: 'traitors', kind: 'told', detail });
@@ -362,7 +362,7 @@ test('TELL-10 an event fits into the recording, whatever its clocks claim', () =
   }
 });
 
-test('TELL-7 of machines whose clocks differ no message seems to arrive before it was sent', () => {
+test('of machines whose clocks differ no message seems to arrive before it was sent', () => {
   const a = Object.assign(new Tab(0), { aheadMs: 250_000, latencyMs: 1 });
   const b = Object.assign(new Tab(1), { aheadMs: -90_000, latencyMs: 6 });
   link(a, b);

@@ -34,7 +34,7 @@ describe('an engine that fails', () => {
   test.each([
     ...WAYS_TO_THROW.map((moment) => [moment, throwingEngine(moment)] as const),
     ['sending', oversized] as const,
-  ])('GUARD-1 BOARD-20 while %s stops with its reason, and leaves the others in step', (moment, failing) => {
+  ])('GUARD-1 while %s stops with its reason, and leaves the others in step', (moment, failing) => {
     const cluster = boardCluster(2, [...OUR_ENGINES, failing]);
     for (const action of [count(FATAL_KEY), type('a')])
       for (const index of [1, 0]) {
@@ -56,7 +56,7 @@ describe('a phone’s limits', () => {
   test.each([
     ['a pile of marks', `a${'\u0301'.repeat(50)} b`, 53, 100_000],
     ['a text that is cut', 'x '.repeat(MAX_LETTERS_SHOWN), MAX_LETTERS_SHOWN, MAX_LETTERS_SHOWN],
-  ])('VIEW-10 VIEW-11 typing behind %s sends only what was typed', (_, text, length, position) => {
+  ])('VIEW-10 typing behind %s sends only what was typed', (_, text, length, position) => {
     const board = new FakeBoard(text);
     const area = new FakeTextarea(board);
     expect(area.value).toBe(safeToDraw(text).slice(0, length));
@@ -71,19 +71,16 @@ describe('what is drawn of a string', () => {
   const part = (text: string): ComparedPart => ({ text, author: testNodeId(0), mark: 'kept', isBeforeSplit: false });
 
   test.each(['Việt Nam', 'ที่นี่ น้ำ', 'ကြော်', 'བསྒྲུབས', '👩🏽‍❤️‍👨🏿', '🏴󠁧󠁢󠁳󠁣󠁴󠁿', '漢字、'.repeat(MAX_WORD_LENGTH)])(
-    'VIEW-11 ordinary writing stays as it is: %#',
+    'ordinary writing stays as it is: %#',
     (text) => expect(safeToDraw(text)).toBe(text),
   );
 
-  test.each(['\u0301', '\u0e49', '\u0e33', '\u200d', '🏽'])(
-    'VIEW-11 marks that are too many become dots: %#',
-    (mark) => {
-      const kept = `a${mark.repeat(MAX_MARKS_SHOWN)}`;
-      expect(safeToDraw(`${kept}${mark}b`)).toBe(`${kept}${'·'.repeat(mark.length)}b`);
-    },
-  );
+  test.each(['\u0301', '\u0e49', '\u0e33', '\u200d', '🏽'])('marks that are too many become dots: %#', (mark) => {
+    const kept = `a${mark.repeat(MAX_MARKS_SHOWN)}`;
+    expect(safeToDraw(`${kept}${mark}b`)).toBe(`${kept}${'·'.repeat(mark.length)}b`);
+  });
 
-  test('VIEW-11 any string keeps its length, and has no endless word', async () => {
+  test('any string keeps its length, and has no endless word', async () => {
     await fc.assert(
       fc.property(anyWords, ({ content }) => {
         const drawn = safeToDraw(content.repeat(3));
@@ -94,7 +91,7 @@ describe('what is drawn of a string', () => {
     );
   });
 
-  test('VIEW-11 a pile of marks that several parts share is one pile', () => {
+  test('a pile of marks that several parts share is one pile', () => {
     const marks = '\u0301'.repeat(MAX_MARKS_SHOWN);
     expect(drawnParts('text', [part(`a${marks}`), part('\u0301b')])).toEqual([part(`a${marks}`), part('·b')]);
   });
@@ -113,7 +110,7 @@ describe('what is drawn of a string', () => {
   });
 });
 
-test('BOARD-21 an author’s latest name reaches a node that never met them', () => {
+test('an author’s latest name reaches a node that never met them', () => {
   const cluster = boardCluster(2);
   for (const name of ['Otter', 'Vole']) {
     at(cluster, 1).ownName = () => name;

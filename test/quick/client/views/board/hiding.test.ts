@@ -40,7 +40,7 @@ function partsOf(cluster: BoardCluster): readonly ComparedPart[] {
   return compare([merged], merged.engine).fields[0]!.results[0]!.versions[0] as ComparedPart[];
 }
 
-describe('VIEW-19', () => {
+describe('what a hidden author has written', () => {
   test.each(['crdt', 'yjs'] as const)(
     'a text in %s has dots for a hidden author’s letters, and keeps the others',
     (name) => {
@@ -83,7 +83,7 @@ describe('VIEW-19', () => {
   });
 });
 
-describe('WATCHED-7', () => {
+describe('restoring what was erased', () => {
   const [FIRST, SECOND] = ['We go to Rome by train. ', 'And then to Oslo. '];
   const WHOLE = FIRST + SECOND;
   const written = () => takeTurn(takeTurn(boardCluster(3), KIND, type(FIRST)), THIRD, type(SECOND));

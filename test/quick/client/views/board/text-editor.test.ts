@@ -15,7 +15,7 @@ function typingIn(text: string) {
   return { board, area, editor: area.editor };
 }
 
-describe('VIEW-4 typing', () => {
+describe('typing', () => {
   test('goes to the board when the hands rest, and does not wait for ever', () => {
     const { board, area } = typingIn('we');
     const hands = (letters: string) => {
@@ -69,7 +69,7 @@ describe('VIEW-4 typing', () => {
     expect(board.read()).toBe('x🦦 '.repeat(700));
   });
 
-  test('VIEW-3 is kept if it’s refused, and is sent once the student has made room', () => {
+  test('is kept if it’s refused, and is sent once the student has made room', () => {
     const { board, area, editor } = typingIn('we won, I think');
     board.refusalOf = (action) => (action.do === 'type' && board.read().includes('k') ? 'This board is full.' : null);
     area.select(6);
@@ -127,7 +127,7 @@ describe('in a long text, others’ words', () => {
   });
 });
 
-describe('VIEW-14 a composed word', () => {
+describe('a composed word', () => {
   test('reaches the board before it’s committed, and only once', () => {
     const { board, area } = typingIn('the ');
     area.compose('qiuck');
@@ -242,7 +242,7 @@ function fakeStage(random: Random): TypingStage {
   };
 }
 
-test('VIEW-4 VIEW-14 VIEW-15 composing, autocorrect, undo and others’ edits double and lose no letter', async () => {
+test('VIEW-15 composing, autocorrect, undo and others’ edits double and lose no letter', async () => {
   for (let seed = 1; seed <= tries(150, 1_500); seed++)
     await typeAtRandom(fakeStage(new Random(`time ${seed}`)), seed, 60);
 });

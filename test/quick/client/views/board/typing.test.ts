@@ -10,7 +10,7 @@ function done(text: string, action: BoardAction): string {
   return action.do === 'erase' ? text.slice(0, action.position) + text.slice(action.position + action.count) : text;
 }
 
-test('VIEW-4 what an edit did makes one text of the other, in parts that a board takes, and tears no character', async () => {
+test('what an edit did makes one text of the other, in parts that a board takes, and tears no character', async () => {
   // Some of these letters share a surrogate, so a careless comparison would split them.
   const letter = fc.constantFrom('a', 'b', '🦦', '🦧', '🂡', 'é');
   const text = fc.string({ unit: letter, maxLength: 12 });

@@ -10,11 +10,11 @@ const WHOLE = { ...PLAN, nobodyLeaves: true };
 /** The headline of a round that is ended at its very beginning. */
 const NO_RESULT = (await endEverywhere('two-generals', WHOLE)).results[0]!.result;
 
-test('LAB-14 a round that has hardly begun says that it has no result', () => {
+test('a round that has hardly begun says that it has no result', () => {
   expect(NO_RESULT).toMatchInlineSnapshot(`"Ended early, before there was a result."`);
 });
 
-test.each(TEAM_LABS)('LAB-14 no page throws or shows a hole, whenever a round of $name ends', async ({ name }) => {
+test.each(TEAM_LABS)('no page throws or shows a hole, whenever a round of $name ends', async ({ name }) => {
   const { problems, results } = await endEverywhere(name, PLAN);
   expect(problems).toEqual([]);
   expect(results[0]!.result).toBe(NO_RESULT);
@@ -22,7 +22,7 @@ test.each(TEAM_LABS)('LAB-14 no page throws or shows a hole, whenever a round of
   expect(results.at(-1)!.slides).not.toBeNull();
 });
 
-test('LAB-15 generals who haven’t decided yet aren’t said to have stayed at home', async () => {
+test('generals who haven’t decided yet aren’t said to have stayed at home', async () => {
   const { results } = await endEverywhere('two-generals', { ...WHOLE, nodes: 8, endsPerStep: 30 });
   const counted = results.map(({ own }) => Object.keys(own).length);
   expect(counted.some((generals) => generals > 0 && generals < 8)).toBe(true);
@@ -38,7 +38,7 @@ test('LAB-15 generals who haven’t decided yet aren’t said to have stayed at 
   `);
 });
 
-test('LAB-15 a rumour that is still spreading isn’t said to have missed anybody', async () => {
+test('a rumour that is still spreading isn’t said to have missed anybody', async () => {
   const { results } = await endEverywhere('rumours', { ...WHOLE, nodes: 7, endsPerStep: 5 });
   const texts = JSON.stringify(results.map(({ result, slides, own }) => [result, slides, own]));
   expect(new Set(results.map(({ result }) => result))).toMatchInlineSnapshot(`
@@ -54,7 +54,7 @@ test('LAB-15 a rumour that is still spreading isn’t said to have missed anybod
   expect(texts).not.toMatch(/never heard|and stopped/);
 });
 
-test('LAB-15 a team that hasn’t finished is told so, and not another team’s result', async () => {
+test('a team that hasn’t finished is told so, and not another team’s result', async () => {
   const { results } = await endEverywhere('the-cloakroom', { ...WHOLE, nodes: 16, inTeams: true, endsPerStep: 8 });
   const mixed = results.find(({ endings }) => endings.at(-1)?.result === NO_RESULT);
   expect(mixed?.endings).toHaveLength(2);
@@ -64,7 +64,7 @@ test('LAB-15 a team that hasn’t finished is told so, and not another team’s 
   expect(mixed!.result).toBe(mixed!.endings[0]!.result);
 });
 
-test('LAB-15 a count that was ended early doesn’t say how long all boxes took', async () => {
+test('a count that was ended early doesn’t say how long all boxes took', async () => {
   const { results } = await endEverywhere('many-hands', { ...WHOLE, endsPerStep: 3 });
   const early = results.filter(({ isDisturbed }) => isDisturbed);
   expect(early.at(-1)!.result).toMatchInlineSnapshot(`"Ended early. You counted 7 of 9 boxes."`);

@@ -14,14 +14,14 @@ describe('the partition that rules or a wall amount to', () => {
     ['two sides', [ids.slice(0, 5), ids.slice(5)]],
     ['three', [ids.slice(0, 2), ids.slice(2, 4), ids.slice(4)]],
     ['a node that sees both sides', [ids.slice(0, 5), ids.slice(4)]],
-  ])('MESH-3 has the groups that it was made from: %s', (_, groups) => {
+  ])('has the groups that it was made from: %s', (_, groups) => {
     for (const style of ['cut', 'blackhole'] as const) {
       expect(sorted(groupsOf(ids, partition(groups, style), []))).toEqual(sorted(groups));
       expect(sorted(groupsOf(ids, [], [{ groups, style }]))).toEqual(sorted(groups));
     }
   });
 
-  test('MESH-3 single links that are cut, or closed one way, part no groups', () => {
+  test('single links that are cut, or closed one way, part no groups', () => {
     const [a, b, c] = ids as [(typeof ids)[0], (typeof ids)[0], (typeof ids)[0]];
     const single = [...partition([[a], [b]], 'cut'), { from: a, to: c, blackhole: true }];
     expect(groupsOf(ids, single, [])).toHaveLength(1);
@@ -31,7 +31,7 @@ describe('the partition that rules or a wall amount to', () => {
   });
 });
 
-test('MESH-3 the largest side comes first, in its teams, and only faults that the wall doesn’t explain are listed', () => {
+test('the largest side comes first, in its teams, and only faults that the wall doesn’t explain are listed', () => {
   const [a, b, c, d] = ids as [NodeId, NodeId, NodeId, NodeId];
   const cut = { cut: true };
   const slow = { a: b, b: c, aToB: { latencyMs: 400 }, bToA: {} };

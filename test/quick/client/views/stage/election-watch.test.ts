@@ -74,7 +74,7 @@ function leaders(count: number, termOf = (_: number) => 4): TraceEvent[] {
   });
 }
 
-test('WATCH-1 what was broken stays told from the moment when it was plain, with its witnesses', () => {
+test('what was broken stays told from the moment when it was plain, with its witnesses', () => {
   const [first, second] = leaders(2) as [TraceEvent, TraceEvent];
   const { watch } = watched(first, second, second);
   expect(watch.findingsAt(999)).toEqual([]);
@@ -84,7 +84,7 @@ test('WATCH-1 what was broken stays told from the moment when it was plain, with
   expect(watch.roleEventAt(second.node, 999)).toBeUndefined();
 });
 
-test('WATCH-1 nothing is heard after it has stopped; what was there before it began is read', () => {
+test('nothing is heard after it has stopped; what was there before it began is read', () => {
   const { traceIndex, watch } = watched();
   watch.stop();
   for (const event of leaders(2)) traceIndex.add(event);

@@ -18,7 +18,7 @@ async function timelinesOf(name: string) {
   );
 }
 
-describe('LAB-21 an arrow says what it carries', () => {
+describe('an arrow says what it carries', () => {
   test('Paxos shows its ballots', async () => {
     const duel = (await labToSimulate('the-duel'))!;
     const { story } = whatIf(duel, { settings: defaultSettings(duel), nodes: 3, seed: 1, changes: [] });

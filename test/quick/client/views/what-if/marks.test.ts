@@ -26,7 +26,7 @@ test.each([
   ['did-it-arrive', ['message', 'node']],
   ['rumours', ['message', 'node']],
   ['undo-the-coffee', []],
-])('WHATIF-10 the marks of %s are those that trying everything finds', async (name, kinds) => {
+])('the marks of %s are those that trying everything finds', async (name, kinds) => {
   const { play, experiment, resultWith, marks } = await opened(name);
   await marks.run(() => resultWith);
 
@@ -43,7 +43,7 @@ test.each([
   expect([marks.isSearching, marks.triedCount]).toEqual([false, marks.trialCount]);
 });
 
-test('WHATIF-10 after a change, the marked ways are those that lead to another ending from there', async () => {
+test('after a change, the marked ways are those that lead to another ending from there', async () => {
   const { experiment, resultWith, marks } = await opened('did-it-arrive', [{ message: 0, do: 'delay' }]);
   await marks.run(() => resultWith);
   const seen = new Set<boolean>();
@@ -94,7 +94,7 @@ test.each([
   expect([marks.isSearching, hasEnded, marks.triedCount, marks.marksByMessage.size]).toEqual([false, true, 0, 0]);
 });
 
-test('STEER-4 a message on the stream is only offered a delay, because it can’t be lost or come twice', async () => {
+test('a message on the stream is only offered a delay, because it can’t be lost or come twice', async () => {
   const { experiment } = await opened('rumours');
   experiment.stepToMessage(1);
   expect(experiment.messageAlternatives).toMatchObject([{ fault: { do: 'delay' } }]);

@@ -18,11 +18,11 @@ function gapsIn(value: unknown, path = ''): string[] {
   return entries.length === 0 ? [path] : entries.flatMap(([key, inner]) => gapsIn(inner, `${path}.${key}`));
 }
 
-test('BOOK-1 the handbook has the course’s labs, and no others', () => {
+test('the handbook has the course’s labs, and no others', () => {
   expect([...HANDBOOK.keys()].sort()).toEqual(NAMES.toSorted());
 });
 
-test.for(PAGES)('BOOK-1 the page of $name has all its parts', (page) => {
+test.for(PAGES)('the page of $name has all its parts', (page) => {
   const { variants: _mayBeNone, picture: _mayLackArrows, entry, concept, ...parts } = page;
   const { before, ...written } = entry!;
   const { definition, usedIn, linkTitle, href } = concept;
@@ -33,7 +33,7 @@ test.for(PAGES)('BOOK-1 the page of $name has all its parts', (page) => {
   expect(Object.keys(written.temptations).sort()).toEqual(wrongAnswers.sort());
 });
 
-test('BOOK-2 the term has every lab, and none before one that it builds on', () => {
+test('the term has every lab, and none before one that it builds on', () => {
   const order = TERM.flatMap((_week, index) => newLabsIn(index));
   expect(order.toSorted()).toEqual(NAMES.toSorted());
   const tooEarly = PAGES.flatMap(({ name, entry }) =>

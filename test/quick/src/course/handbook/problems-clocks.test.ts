@@ -42,7 +42,7 @@ function countOrders<Item>(items: readonly Item[], mustPrecede: (a: Item, b: Ite
   }, 0);
 }
 
-test('BOOK-3 who-knew-what: vectors give an event’s causal past, and what is concurrent with it', () => {
+test('who-knew-what: vectors give an event’s causal past, and what is concurrent with it', () => {
   const { given, questions, answers } = problemOf('who-knew-what');
   const events = eventsIn(given);
   const [stamped, compared, counted] = questions.map((question) => eventNamedIn(question, events));
@@ -56,7 +56,7 @@ test('BOOK-3 who-knew-what: vectors give an event’s causal past, and what is c
   ]);
 });
 
-test('BOOK-3 what-came-first: Lamport timestamps also order events that are concurrent', () => {
+test('what-came-first: Lamport timestamps also order events that are concurrent', () => {
   const { given, questions, answers } = problemOf('what-came-first');
   const events = eventsIn(given);
   const compared = eventNamedIn(questions[2]!, events);
@@ -68,7 +68,7 @@ test('BOOK-3 what-came-first: Lamport timestamps also order events that are conc
   ]);
 });
 
-test('BOOK-3 whose-clock: a second exchange and a minimum delay each narrow the offset’s range', () => {
+test('whose-clock: a second exchange and a minimum delay each narrow the offset’s range', () => {
   const { given, questions, answers } = problemOf('whose-clock');
   const samples = given.match(/\([\d, ]+\)/g)!.map((exchange) => {
     const [asked = NaN, received = NaN, answered = NaN, heard = NaN] = numbersIn(exchange);
@@ -87,7 +87,7 @@ test('BOOK-3 whose-clock: a second exchange and a minimum delay each narrow the 
   ]);
 });
 
-test('BOOK-3 who-wants-cake: causal broadcast holds updates back, and allows fewer orders than FIFO', () => {
+test('who-wants-cake: causal broadcast holds updates back, and allows fewer orders than FIFO', () => {
   const { given, answers } = problemOf('who-wants-cake');
   const updates = [...given.matchAll(/(\w) from (\w) with \[(.+?)\]/g)].map(([, name = '', sender, counts = '']) => ({
     name,
@@ -141,7 +141,7 @@ class Warehouse {
   }
 }
 
-test('BOOK-3 fool-the-inspector: markers record a state that never occurred', () => {
+test('fool-the-inspector: markers record a state that never occurred', () => {
   const { given, answers } = problemOf('fool-the-inspector');
   const [stockOfP = NaN, stockOfQ = NaN] = numbersIn(given);
   const [p, q] = [new Warehouse(stockOfP), new Warehouse(stockOfQ)];
@@ -167,7 +167,7 @@ test('BOOK-3 fool-the-inspector: markers record a state that never occurred', ()
   ]);
 });
 
-test('BOOK-3 wait-out-the-doubt: the clock’s uncertainty sets the wait, and limits a row’s throughput', () => {
+test('wait-out-the-doubt: the clock’s uncertainty sets the wait, and limits a row’s throughput', () => {
   const { given, answers } = problemOf('wait-out-the-doubt');
   const [baseMs = NaN, driftMsPerSecond = NaN, seconds = NaN, clockMs = NaN] = numbersIn(given);
   const errorMs = baseMs + driftMsPerSecond * seconds;
@@ -177,7 +177,7 @@ test('BOOK-3 wait-out-the-doubt: the clock’s uncertainty sets the wait, and li
   expect(answers).toEqual([`${latest} ms and ${waitMs} ms`, `${Math.floor(1_000 / waitMs)}`, `${earliest} ms`]);
 });
 
-test('BOOK-3 a-wrong-clock: hybrid clocks save the causally later write, but not the last one', () => {
+test('a-wrong-clock: hybrid clocks save the causally later write, but not the last one', () => {
   const { given, answers } = problemOf('a-wrong-clock');
   const [offsetOfA, offsetOfB, offsetOfC, xAt, receivedAt, yAt, zAt] = numbersIn(given);
   const firstWrite = (name: string, wallMs: number) => ({ name, wallMs, hybrid: new HybridClock(() => wallMs).tick() });

@@ -14,7 +14,7 @@ function smallestOverlap(count: number, size: number, otherSize: number): number
   return Math.min(...quorums.map((quorum) => quorum.filter((node) => node < otherSize).length));
 }
 
-test('BOOK-3 one-decision: a quorum is counted among all servers', () => {
+test('one-decision: a quorum is counted among all servers', () => {
   const { given, questions, answers } = problemOf('one-decision');
   const [count, withLeader] = numbersIn(given) as [number, number];
   const quorumOf = (servers: number) => range(servers + 1).find((size) => smallestOverlap(servers, size, size) > 0)!;
@@ -27,7 +27,7 @@ test('BOOK-3 one-decision: a quorum is counted among all servers', () => {
   ]);
 });
 
-test('BOOK-3 two-kings: both serve unless the timeout outlasts the lease', () => {
+test('two-kings: both serve unless the timeout outlasts the lease', () => {
   const { given, questions, answers } = problemOf('two-kings');
   const [leaseMs, givenTimeoutMs] = numbersIn(given);
   const overlapMs = (timeoutMs: number, delayMs: number, drift: number) =>
@@ -40,7 +40,7 @@ test('BOOK-3 two-kings: both serve unless the timeout outlasts the lease', () =>
   ]);
 });
 
-test('BOOK-3 the-duel: ballots decide what is chosen and what is copied', () => {
+test('the-duel: ballots decide what is chosen and what is copied', () => {
   const { given, questions, answers } = problemOf('the-duel');
   const count = numbersIn(given)[0]!;
   const accepted = [...given.matchAll(/(\w) \((\d+), (\w)\)/g)].map(([, name, ballot, value]) => ({
@@ -56,7 +56,7 @@ test('BOOK-3 the-duel: ballots decide what is chosen and what is copied', () => 
   expect(answers).toEqual([yesOrNo(isChosen), highest!.value, String(promises)]);
 });
 
-test('BOOK-3 traitors: one round of relaying stands one traitor, but not two', () => {
+test('traitors: one round of relaying stands one traitor, but not two', () => {
   const { questions, answers } = problemOf('traitors');
   const median = (values: number[]) => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)];
   const readings = numbersIn(questions[0]!.split(':')[1]!);
@@ -71,7 +71,7 @@ test('BOOK-3 traitors: one round of relaying stands one traitor, but not two', (
   expect(answers).toEqual([median(readings), yesOrNo(alwaysAgree), messages(controllers!, relayRounds!)].map(String));
 });
 
-test('BOOK-3 the-lying-leader: quorums must share an honest replica, and need no liar', () => {
+test('the-lying-leader: quorums must share an honest replica, and need no liar', () => {
   const { given, questions, answers } = problemOf('the-lying-leader');
   const [count, givenLiars] = numbersIn(given);
   const workingSizes = (liars: number) =>
@@ -82,7 +82,7 @@ test('BOOK-3 the-lying-leader: quorums must share an honest replica, and need no
   expect(answers).toEqual([sizes[0], sizes.at(-1), yesOrNo(standsMore)].map(String));
 });
 
-test('BOOK-3 pick-your-model: deciding early breaks agreement, and synchronous rounds restore it', () => {
+test('pick-your-model: deciding early breaks agreement, and synchronous rounds restore it', () => {
   const { given, answers } = problemOf('pick-your-model');
   const inputs = numbersIn(given);
   const nodes = range(inputs.length);

@@ -19,7 +19,7 @@ function ordersOf<T>(items: readonly T[]): T[][] {
   return items.flatMap((first) => ordersOf(items.filter((item) => item !== first)).map((rest) => [first, ...rest]));
 }
 
-test('BOOK-3 all-or-nothing: a shard only decides if all runs that fit what it knows have the same outcome', () => {
+test('all-or-nothing: a shard only decides if all runs that fit what it knows have the same outcome', () => {
   const { given, questions, answers } = problemOf('all-or-nothing');
   const shards = new Set(matchesIn(given, /P\d/g));
   const safeMoveIn = (question: string) => {
@@ -33,7 +33,7 @@ test('BOOK-3 all-or-nothing: a shard only decides if all runs that fit what it k
   expect(answers).toEqual(questions.map(safeMoveIn));
 });
 
-test('BOOK-3 undo-the-coffee: the order of steps sets the cost, and restoring a count loses a booking', () => {
+test('undo-the-coffee: the order of steps sets the cost, and restoring a count loses a booking', () => {
   const { given, questions, answers } = problemOf('undo-the-coffee');
   const steps = [...given.matchAll(/(\w+) \((.+?)\)/g)].map(([, name, details]) => {
     const [percent, fee] = numbersIn(details!);
@@ -52,7 +52,7 @@ test('BOOK-3 undo-the-coffee: the order of steps sets the cost, and restoring a 
   ]);
 });
 
-test('BOOK-3 the-vanished-write: wall clocks, Lamport clocks and version vectors keep different writes', () => {
+test('the-vanished-write: wall clocks, Lamport clocks and version vectors keep different writes', () => {
   const { given, answers } = problemOf('the-vanished-write');
   const offsets = numbersIn(given);
   const events = [...given.matchAll(/(\w) writes (\w+) at (\d+)/g)];
@@ -70,7 +70,7 @@ test('BOOK-3 the-vanished-write: wall clocks, Lamport clocks and version vectors
   expect(answers).toEqual([winnerBy('wall'), winnerBy('lamport'), siblings.join(' and ')].map(capitalised));
 });
 
-test('BOOK-3 where-is-my-post: every read quorum meets a completed write, but not one in progress', () => {
+test('where-is-my-post: every read quorum meets a completed write, but not one in progress', () => {
   const { given, questions, answers } = problemOf('where-is-my-post');
   const [n = 0, w = 0] = numbersIn(given);
   const staleShare = (askedCount: number, holderCount: number) => {
@@ -87,7 +87,7 @@ test('BOOK-3 where-is-my-post: every read quorum meets a completed write, but no
   ]);
 });
 
-test('BOOK-3 two-cash-machines: escrow refuses orders, and a transfer is only safe if it subtracts first', () => {
+test('two-cash-machines: escrow refuses orders, and a transfer is only safe if it subtracts first', () => {
   const { given, questions, answers } = problemOf('two-cash-machines');
   const [stock, ...shares] = numbersIn(given);
   const refused = numbersIn(questions[0]!).map((orders, site) => Math.max(0, orders - shares[site]!));
@@ -103,7 +103,7 @@ test('BOOK-3 two-cash-machines: escrow refuses orders, and a transfer is only sa
   ]);
 });
 
-test('BOOK-3 answer-or-refuse: the checker judges both histories, and no side writes if both can read', () => {
+test('answer-or-refuse: the checker judges both histories, and no side writes if both can read', () => {
   const { given, questions, answers } = problemOf('answer-or-refuse');
   const operationOf = (text: string): Operation<CellAction> => {
     const [value = 0, calledAt = 0, returnedAt = 0] = numbersIn(text);
@@ -121,7 +121,7 @@ test('BOOK-3 answer-or-refuse: the checker judges both histories, and no side wr
   expect(answers).toEqual([...verdicts, `${sides.filter((size) => size >= smallestWriteQuorum).length}`]);
 });
 
-test('BOOK-3 the-last-seat: an invariant needs no coordination if all reachable sets merge into valid ones', () => {
+test('the-last-seat: an invariant needs no coordination if all reachable sets merge into valid ones', () => {
   const { given, questions, answers } = problemOf('the-last-seat');
   const namesIn = (text: string) => matchesIn(text, /\b(Ann|Bo|Cy)\b/g);
   const holds = (invariant: string, members: string[]) => {
@@ -142,7 +142,7 @@ test('BOOK-3 the-last-seat: an invariant needs no coordination if all reachable 
   expect(answers).toEqual(questions.map(isConfluent).map(yesOrNo));
 });
 
-test('BOOK-3 read-it-twice: over all quorums, how often reads meet an unfinished write', () => {
+test('read-it-twice: over all quorums, how often reads meet an unfinished write', () => {
   const { given, answers } = problemOf('read-it-twice');
   const [replicaCount = NaN, reachedCount = NaN, askedCount = NaN] = numbersIn(given);
   const replicas = Array.from({ length: replicaCount }, (_, i) => i);
@@ -153,7 +153,7 @@ test('BOOK-3 read-it-twice: over all quorums, how often reads meet an unfinished
   expect(answers).toEqual([reads, pairs].map((all) => `${(100 * all.filter(Boolean).length) / all.length}%`));
 });
 
-test('BOOK-3 same-steps: over all orders of the commands, how many values there are', () => {
+test('same-steps: over all orders of the commands, how many values there are', () => {
   const { given, questions, answers } = problemOf('same-steps');
   const commandsIn = (text = '') => [...text.matchAll(/(add|multiply by) (\d+)/g)];
   const valueCount = (commands: ReturnType<typeof commandsIn>) => {

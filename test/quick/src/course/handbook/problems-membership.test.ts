@@ -5,7 +5,7 @@ const range = (length: number) => Array.from({ length }, (_, i) => i);
 const percent = (share: number) => `${Math.round(100 * share)}%`;
 const yesOrNo = (isSo: boolean) => (isSo ? 'Yes' : 'No');
 
-test('BOOK-3 spread-the-news: pull repairs more replicas than push, and a larger fanout misses fewer', () => {
+test('spread-the-news: pull repairs more replicas than push, and a larger fanout misses fewer', () => {
   const { given, questions, answers } = problemOf('spread-the-news');
   const [stale = NaN, size = NaN] = numbersIn(given);
   const toleratedShare = numbersIn(questions[2]!).at(-1)! / 100;
@@ -19,7 +19,7 @@ test('BOOK-3 spread-the-news: pull repairs more replicas than push, and a larger
   ]);
 });
 
-test('BOOK-3 rumours: a lossy tree seldom reaches all, and a round of push may fill the gap', () => {
+test('rumours: a lossy tree seldom reaches all, and a round of push may fill the gap', () => {
   const { given, answers } = problemOf('rumours');
   const [size = NaN, rounds = NaN, lossPercent = NaN] = numbersIn(given);
   const arrivalChance = 1 - lossPercent / 100;
@@ -36,7 +36,7 @@ test('BOOK-3 rumours: a lossy tree seldom reaches all, and a round of push may f
   ]);
 });
 
-test('BOOK-3 how-long: bounds on delay give a timeout, which doubles after each false alarm', () => {
+test('how-long: bounds on delay give a timeout, which doubles after each false alarm', () => {
   const { given, questions, answers } = problemOf('how-long');
   const [interval = NaN, ...delays] = numbersIn(given);
   const timeout = Math.max(...delays.flatMap((first) => delays.map((second) => interval + second - first)));
@@ -46,7 +46,7 @@ test('BOOK-3 how-long: bounds on delay give a timeout, which doubles after each 
   expect(answers.flatMap(numbersIn)).toEqual([timeout, Math.max(...delays) + timeout, falseAlarms]);
 });
 
-test('BOOK-3 who-is-there: one-way links leave a leader that is neither deposed nor able to commit', () => {
+test('who-is-there: one-way links leave a leader that is neither deposed nor able to commit', () => {
   const { given, answers } = problemOf('who-is-there');
   const nodes = [...new Set(given.match(/\b[A-Z]\b/g))];
   const leader = /(\w) leads/.exec(given)![1]!;
@@ -62,7 +62,7 @@ test('BOOK-3 who-is-there: one-way links leave a leader that is neither deposed 
   ]);
 });
 
-test('BOOK-3 sleeping-holder: fencing rejects overtaken writes, but not every expired one', () => {
+test('sleeping-holder: fencing rejects overtaken writes, but not every expired one', () => {
   const { given, questions, answers } = problemOf('sleeping-holder');
   const validToken = Math.max(...numbersIn(given));
   const tokens = numbersIn(questions[0]!);
@@ -77,7 +77,7 @@ test('BOOK-3 sleeping-holder: fencing rejects overtaken writes, but not every ex
   ]);
 });
 
-test('BOOK-3 one-lock-for-all: a read-write lock only notifies the watchers of the released entry', () => {
+test('one-lock-for-all: a read-write lock only notifies the watchers of the released entry', () => {
   const { given, questions, answers } = problemOf('one-lock-for-all');
   const clientsIn = (text: string): string[] => text.match(/[RW]\d/g) ?? [];
   let queue = clientsIn(given);
@@ -99,7 +99,7 @@ test('BOOK-3 one-lock-for-all: a read-write lock only notifies the watchers of t
   expect(answers).toEqual([notifiedFirst.join(', '), yesOrNo(hasLock), `${allNotified.length}`]);
 });
 
-test('BOOK-3 the-cloakroom: a join moves one range of a ring, but most keys under a remainder', () => {
+test('the-cloakroom: a join moves one range of a ring, but most keys under a remainder', () => {
   const { given, questions, answers } = problemOf('the-cloakroom');
   const [, lastPosition = NaN, ...after] = numbersIn(given);
   const before = after.slice(0, -1);

@@ -6,7 +6,7 @@ const setText = (items: string[]) => `{${[...new Set(items)].sort().join(', ')}}
 const vectorsIn = (text: string) => text.match(/\[.*?\]/g)!.map(numbersIn);
 const setsIn = (text: string) => text.match(/\{.*?\}/g)!.map((set) => set.slice(1, -1).split(', '));
 
-test('BOOK-3 one-list-two-sides: the highest timestamp keeps one replica’s list, and a union both', () => {
+test('one-list-two-sides: the highest timestamp keeps one replica’s list, and a union both', () => {
   const { given, questions, answers } = problemOf('one-list-two-sides');
   const additions = [...given.matchAll(/(\w) adds (\w+) at time (\d+)/g)];
   const listOf = (...replicas: string[]) =>
@@ -19,7 +19,7 @@ test('BOOK-3 one-list-two-sides: the highest timestamp keeps one replica’s lis
   expect(answers).toEqual([listOf(winnerIf(0)), listOf(winnerIf(numbersIn(questions[1]!)[0]!)), listOf('A', 'B')]);
 });
 
-test('BOOK-3 the-sides-disagree: three kinds of set resolve one history differently', () => {
+test('the-sides-disagree: three kinds of set resolve one history differently', () => {
   const { given, answers } = problemOf('the-sides-disagree');
   const elements = setsIn(given)[0]!;
   const edits = [
@@ -43,7 +43,7 @@ test('BOOK-3 the-sides-disagree: three kinds of set resolve one history differen
   expect(answers).toEqual([survivors(hasSeen), survivors(isLater), survivors(() => true)].map(setText));
 });
 
-test('BOOK-3 count-the-goals: a PN-Counter survives a duplicate, but not amnesia', () => {
+test('count-the-goals: a PN-Counter survives a duplicate, but not amnesia', () => {
   const { given, questions, answers } = problemOf('count-the-goals');
   const vectors = vectorsIn(given);
   const gateA = { p: vectors[0]!, n: vectors[1]! };
@@ -62,7 +62,7 @@ test('BOOK-3 count-the-goals: a PN-Counter survives a duplicate, but not amnesia
   ]);
 });
 
-test('BOOK-3 one-story: more registers mean fewer conflicts, but a popular one limits the gain', () => {
+test('one-story: more registers mean fewer conflicts, but a popular one limits the gain', () => {
   const { given, questions, answers } = problemOf('one-story');
   const [replicaCount, rate, delay] = numbersIn(given);
   const meanConcurrentWrites = (replicaCount! - 1) * rate! * 2 * delay!;
@@ -78,7 +78,7 @@ test('BOOK-3 one-story: more registers mean fewer conflicts, but a popular one l
   ]);
 });
 
-test('BOOK-3 mend-the-typo: deleting by position diverges, and deleting by id converges on bad grammar', () => {
+test('mend-the-typo: deleting by position diverges, and deleting by id converges on bad grammar', () => {
   const { given, answers } = problemOf('mend-the-typo');
   const text = /‘(.*?)’/.exec(given)![1]!;
   const ids = Array.from(text, (_letter, id) => id);
@@ -93,7 +93,7 @@ test('BOOK-3 mend-the-typo: deleting by position diverges, and deleting by id co
   ]);
 });
 
-test('BOOK-3 the-playlist: three moves make a cycle, and their order decides which is skipped', () => {
+test('the-playlist: three moves make a cycle, and their order decides which is skipped', () => {
   const { given, questions, answers } = problemOf('the-playlist');
   const matches = [...given.matchAll(/(\w) into (\w) with timestamp (\d+)/g)];
   const moves = new Map(matches.map(([, child, parent, time]) => [Number(time), { child: child!, parent: parent! }]));

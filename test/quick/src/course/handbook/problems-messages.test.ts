@@ -5,7 +5,7 @@ const percent = (share: number, decimals = 0) => `${(100 * share).toFixed(decima
 const firstNumberIn = (text = '') => numbersIn(text)[0] ?? NaN;
 const oneTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1);
 
-test('BOOK-3 did-it-arrive: the final value depends on how many request ids the server remembers', () => {
+test('did-it-arrive: the final value depends on how many request ids the server remembers', () => {
   const { given, questions, answers } = problemOf('did-it-arrive');
   const arrivals = /in the order (.+)\./.exec(given)![1]!.split(', ');
   const valueRemembering = (capacity: number) => {
@@ -22,7 +22,7 @@ test('BOOK-3 did-it-arrive: the final value depends on how many request ids the 
   expect(answers).toEqual([0, Infinity, firstNumberIn(questions[2])].map(valueRemembering));
 });
 
-test('BOOK-3 two-generals: over all patterns of loss, acknowledgements make disagreement likelier', () => {
+test('two-generals: over all patterns of loss, acknowledgements make disagreement likelier', () => {
   const { given, answers } = problemOf('two-generals');
   const [copies = NaN, loss = NaN] = numbersIn(given);
   const disagreement = (copiesLeft: number, aSwitches: boolean, bSwitches: boolean): number => {
@@ -36,7 +36,7 @@ test('BOOK-3 two-generals: over all patterns of loss, acknowledgements make disa
   expect(answers).toEqual(risks.map((risk) => percent(risk, 1)));
 });
 
-test('BOOK-3 slow-server: spare capacity sets the response time, and retries divide the capacity', () => {
+test('slow-server: spare capacity sets the response time, and retries divide the capacity', () => {
   const { given, questions, answers } = problemOf('slow-server');
   const [capacity = NaN, arrivalRate = NaN] = numbersIn(given.replace('M/M/1', ''));
   const responseMs = (rate: number) => 1_000 / (capacity - rate);
@@ -48,7 +48,7 @@ test('BOOK-3 slow-server: spare capacity sets the response time, and retries div
   ]);
 });
 
-test('BOOK-3 cash-only: Little’s law gives the threads, the timeout and the rejected share', () => {
+test('cash-only: Little’s law gives the threads, the timeout and the rejected share', () => {
   const { given, questions, answers } = problemOf('cash-only');
   const [threads = NaN, pageRate = NaN, searchRate = NaN, holdingSeconds = NaN] = numbersIn(given);
   const timeoutSeconds = firstNumberIn(questions[0]);
@@ -61,7 +61,7 @@ test('BOOK-3 cash-only: Little’s law gives the threads, the timeout and the re
   ]);
 });
 
-test('BOOK-3 one-slow-in-twenty: partial results and hedging make fewer searches late', () => {
+test('one-slow-in-twenty: partial results and hedging make fewer searches late', () => {
   const { given, questions, answers } = problemOf('one-slow-in-twenty');
   const [shards = NaN, slowMs = NaN, slowChance = NaN, quickMs = NaN, deadlineMs = NaN] = numbersIn(given);
   const missChance = (sentAtMs: number) =>
@@ -78,7 +78,7 @@ test('BOOK-3 one-slow-in-twenty: partial results and hedging make fewer searches
   ]);
 });
 
-test('BOOK-3 many-hands: a backup makes up for a slow worker, but not for an oversized task', () => {
+test('many-hands: a backup makes up for a slow worker, but not for an oversized task', () => {
   const { given, questions, answers } = problemOf('many-hands');
   const [taskCount = NaN, ...paces] = numbersIn(given);
   const duration = ({ hasBackup = false, lastSize = 1 }) => {
@@ -99,7 +99,7 @@ test('BOOK-3 many-hands: a backup makes up for a slow worker, but not for an ove
   ]);
 });
 
-test('BOOK-3 eight-fallacies: bandwidth hardly helps, but a window of requests fills the link', () => {
+test('eight-fallacies: bandwidth hardly helps, but a window of requests fills the link', () => {
   const { given, questions, answers } = problemOf('eight-fallacies');
   const [blocks = NaN, blockKB = NaN, roundTripMs = NaN, kBPerSecond = NaN] = numbersIn(given);
   const totalMs = (windowSize: number, bandwidth = kBPerSecond) => {
@@ -117,7 +117,7 @@ test('BOOK-3 eight-fallacies: bandwidth hardly helps, but a window of requests f
   ]);
 });
 
-test('BOOK-3 pass-it-on: every node that gets the message sends it to all others, once', () => {
+test('pass-it-on: every node that gets the message sends it to all others, once', () => {
   const { given, questions, answers } = problemOf('pass-it-on');
   const nodes = oneTo(firstNumberIn(given));
   const messageCount = (sendersLimit: number) => {

@@ -105,7 +105,7 @@ test('LAB-33 a vote only counts if its voter reports it, and a booking only if i
   expect(hasBooked(misled, 'small side')).toBe(false);
 });
 
-test('LAB-27 if nobody taps, nodes send empty notes and guess nothing, but keep the right vectors', () => {
+test('if nobody taps, nodes send empty notes and guess nothing, but keep the right vectors', () => {
   const idle = Object.entries(whoKnewWhat.choices).map(([name, { label }]) => [name, { label }]);
   const lab: TeamLab = { ...whoKnewWhat, choices: Object.fromEntries(idle) };
   const [{ group, reported }] = playRound(lab, {}, 1, { nodes: 3, reportLossShare: 0 }).groups[0]!;

@@ -28,7 +28,7 @@ test.for(SIMULATED_LABS)('what a screen reader gets of a round of $name', (lab) 
   expect(texts.join('\n')).toMatchSnapshot();
 });
 
-test('SLIDE-4 a round without the lab’s case says so, and all that follows is imagined', async () => {
+test('a round without the lab’s case says so, and all that follows is imagined', async () => {
   const { slides } = firstTeamOf(pressing(await courseLab('all-or-nothing'), 'vote', false), { mayVoteNo: true });
   expect(sentencesOf(slides)).toMatch(/^Nobody paid, because not everyone voted yes/);
   expect(new Set(slides.flatMap(({ panels }) => panels.map(({ isImagined }) => isImagined)))).toEqual(new Set([true]));
@@ -60,7 +60,7 @@ test('a late write is told, even if nobody saw its writer fall asleep', async ()
   expect(sentencesOf(slidesOf(lab, { ...seen, groups: groups as never }, NOTHING_IMAGINED)!)).toBe(sentencesOf(slides));
 });
 
-test('SLIDE-4 no herd is told of if a slow network has kept the waiting nodes from noticing the releases', async () => {
+test('no herd is told of if a slow network has kept the waiting nodes from noticing the releases', async () => {
   const lab = await courseLab('one-lock-for-all');
   const { seen, slides } = firstTeamOf(lab);
   const historyOf: typeof seen.historyOf = (group) => {

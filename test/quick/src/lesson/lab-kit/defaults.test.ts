@@ -153,7 +153,7 @@ test('a round only shows the right answer if just those properties break that th
   expect(outcomes).toEqual(['Yes', 'Yes', 'No', 'No']);
 });
 
-test('LAB-41 during a round, the projector shows no report, body or crash, and a phone only its own', () => {
+test('during a round, the projector shows no report, body or crash, and a phone only its own', () => {
   const { seen, settings } = tellRound(passItOn, { nodes: 4, seed: 1, changes: { relaying: 'always' } });
   const [group] = seen.groups;
   const { messages } = seen.historyOf(group);
@@ -166,7 +166,7 @@ test('LAB-41 during a round, the projector shows no report, body or crash, and a
   expect([phone.match(/has it/g)?.length, phone.includes('crashed')]).toEqual([1, false]);
 });
 
-test('LAB-42 a crashed node’s last message arrives, and it stays crashed and in its group after a reload', () => {
+test('a crashed node’s last message arrives, and it stays crashed and in its group after a reload', () => {
   const cluster = orderedCluster({ nodes: 4, protocols: (node) => node.add(protocolDefinitionOf(passItOn)) });
   const group = idsOf(cluster);
   const assignment = { number: 1, group, gone: [], secret: {}, settings: defaultSettings(passItOn) };
@@ -183,7 +183,7 @@ test('LAB-42 a crashed node’s last message arrives, and it stays crashed and i
   expect([annotationsOf(cluster, 'out'), at(cluster, 0).pendingChoices()]).toEqual([[], []]);
 });
 
-test('LAB-42 after `crash`, a node sends, asks, reports and handles nothing', () => {
+test('after `crash`, a node sends, asks, reports and handles nothing', () => {
   const create: typeof passItOn.create = (host) => ({
     start() {
       host.after(100, () => host.report({ relayed: true }));

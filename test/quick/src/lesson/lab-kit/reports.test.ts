@@ -42,7 +42,7 @@ test('a reply knows its request, even after a timer, and a report knows the repl
 test.each([
   [false, 1],
   [true, 0],
-])('LAB-19 with a shop that recognises repeats: %s, a round breaks %i of its properties', (remembers, count) => {
+])('with a shop that recognises repeats: %s, a round breaks %i of its properties', (remembers, count) => {
   const settings = { ...defaultSettings(shop), remembers };
   const { groups } = playRound(shop, settings, 1, CLASS);
   const broken = brokenProperties(shop, settings, groups).map(({ name }) => name);
@@ -51,7 +51,7 @@ test.each([
 });
 
 test.each(TEAM_LABS)(
-  'LAB-19 $name names each property once, and its puzzles break one that exists',
+  '$name names each property once, and its puzzles break one that exists',
   async ({ name, load }) => {
     const lab = withSystemModels(await load());
     const puzzles = await Promise.all(puzzlesOf(name).map(async (each) => (await PUZZLES.get(each)!.load()).default));

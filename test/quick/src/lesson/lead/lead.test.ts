@@ -28,7 +28,7 @@ function play(room: LedClass): LedClass {
 
 const players = (room: LedClass) => room.activity.groups.flat().map((id) => room.student(id)!);
 
-describe('LEAD-4 sleepers get no role', () => {
+describe('sleepers get no role', () => {
   test.each(Object.values(MODEL_LABS))('and everybody who is awake plays, with a third asleep in $name', (lab) => {
     const room = ask(new LedClass(1, { people: 28 }), lab);
     for (const student of room.people.slice(0, 9)) room.put(student, 'suspended');
@@ -53,7 +53,7 @@ describe('LEAD-4 sleepers get no role', () => {
   });
 });
 
-describe('LEAD-5 a round goes on within ten seconds if a player falls asleep', () => {
+describe('a round goes on within ten seconds if a player falls asleep', () => {
   test('with a default choice, if the node still runs', () => {
     const room = play(ask(new LedClass(1), MODEL_LABS.anySize));
     const [first] = players(room);

@@ -59,7 +59,7 @@ describe('PLAN-1 a saved plan opens as it was', () => {
   });
 });
 
-describe('PLAN-2 a wrong file says which line, and what to do', () => {
+describe('a wrong file says which line, and what to do', () => {
   test.each([
     [['  - lab: two kings'], 4],
     [['  - lab: did-it-arrive', '    settings:', '      loss: 0.4'], 6],

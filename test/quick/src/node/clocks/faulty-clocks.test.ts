@@ -12,7 +12,7 @@ function monotonicAt(start = 0) {
 }
 
 describe('a monotonic clock', () => {
-  test('CLOCK-7 whatever its rates, it never goes back and never leaps', async () => {
+  test('whatever its rates, it never goes back and never leaps', async () => {
     await fc.assert(
       fc.property(fc.array(fc.tuple(rates, spans), { maxLength: 20 }), (steps) => {
         const { time, clock } = monotonicAt(1e6);
@@ -34,7 +34,7 @@ describe('a monotonic clock', () => {
     );
   });
 
-  test('CLOCK-7 it stands still while the machine’s own clock has gone back', () => {
+  test('it stands still while the machine’s own clock has gone back', () => {
     const { time, clock } = monotonicAt(1e6);
     const readings = [100, -50, 60].map((passed) => {
       time.pass(passed);

@@ -7,7 +7,7 @@ import { tries } from '../../../../support/tries.ts';
 const at = (physical: number, logical = 0): HybridTime => ({ physical, logical });
 
 describe('the rules of the paper', () => {
-  test('HLC-1 a wall clock that moves on resets the counter; one that stands or went back raises it', () => {
+  test('a wall clock that moves on resets the counter; one that stands or went back raises it', () => {
     const time = new TrueTime(5_000.7);
     const clock = new HybridClock(time.now);
     expect([clock.tick(), clock.tick()]).toEqual([at(5_000), at(5_000, 1)]);
@@ -35,7 +35,7 @@ describe('the rules of the paper', () => {
     expect(clock.receive(at(1_001, MAX_LOGICAL))).toEqual(at(1_002));
   });
 
-  test('HLC-6 a sender one millisecond beyond the limit is not followed; one at the limit is', () => {
+  test('a sender one millisecond beyond the limit is not followed; one at the limit is', () => {
     const clock = new HybridClock(() => 1_000);
     expect(clock.receive(at(1_000 + MAX_AHEAD_MS + 1))).toEqual(at(1_000));
     expect(clock.receive(at(1_000 + MAX_AHEAD_MS, 4))).toEqual(at(1_000 + MAX_AHEAD_MS, 5));
@@ -57,7 +57,7 @@ const steps = fc.array(
   { maxLength: 80, size: 'max' },
 );
 
-test('HLC-3 HLC-4 whatever nodes do whose wall clocks jump, order respects happened-before, within epsilon', async () => {
+test('HLC-3 whatever nodes do whose wall clocks jump, order respects happened-before, within epsilon', async () => {
   await fc.assert(
     fc.property(steps, (run) => {
       const time = new TrueTime(1_000_000);

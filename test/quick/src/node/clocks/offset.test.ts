@@ -53,7 +53,7 @@ test.each([
   ['an answer that came before its question left', { asked: 10, received: 0, answered: 0, heard: 9 }],
   ['an answer that left before the question came', { asked: 0, received: 5, answered: 4, heard: 9 }],
   ['work that took longer than the whole exchange', { asked: 0, received: 5, answered: 99, heard: 9 }],
-])('FOUR-3 %s is refused', (_what, exchange) => {
+])('%s is refused', (_what, exchange) => {
   expect(measureOffset(exchange, 100)).toBeNull();
 });
 

@@ -36,7 +36,7 @@ describe('a rule', () => {
     ['queueBytes', { bytesPerSecond: MIN_BYTES_PER_SECOND, queueBytes: 6_001 }],
     ['burstBytes', { bytesPerSecond: MIN_BYTES_PER_SECOND, burstBytes: 6_001 }],
     ['a link', { to: a }],
-  ])('LINK-2 %s is named where it does not fit: %j', (field, faults) => {
+  ])('%s is named where it does not fit: %j', (field, faults) => {
     const { issues = [] } = v.safeParse(linkRuleSchema, { ...rule({}), ...faults });
     expect(issues.map(({ message }) => message).join('; ')).toContain(field);
   });
@@ -64,7 +64,7 @@ describe('rules for one direction', () => {
     queueBytes: 20,
   };
 
-  test('LINK-3 compose in any order: closed by either, times and losses of both, the slower line', () => {
+  test('compose in any order: closed by either, times and losses of both, the slower line', () => {
     const felt = {
       cut: true,
       latencyMs: 30,
@@ -92,7 +92,7 @@ describe('rules for one direction', () => {
     },
     { requiredKeys: [] },
   );
-  test('LINK-3 what two rules make is a rule again', async () => {
+  test('what two rules make is a rule again', async () => {
     const isRule = (faults: LinkFaults) => v.is(linkRuleSchema, rule(faults));
     await fc.assert(
       fc.property(some.filter(isRule), some.filter(isRule), (one, other) => {
@@ -103,7 +103,7 @@ describe('rules for one direction', () => {
 });
 
 describe('all rules of a room', () => {
-  test('LINK-1 a connection has two directions: it is cut when both are', () => {
+  test('a connection has two directions: it is cut when both are', () => {
     const one = new LinkRules({ version: 1, rules: [rule({ cut: true })] });
     expect([one.cutsDirection(a, b), one.cutsDirection(b, a), one.isCut(a, b)]).toEqual([true, false, false]);
     const cuts = [rule({ cut: true }), rule({ cut: true }, 2, 1)];
@@ -111,7 +111,7 @@ describe('all rules of a room', () => {
     expect([both.isCut(a, b), both.isCut(b, a), both.isCut(a, c)]).toEqual([true, true, false]);
   });
 
-  test('LINK-4 a partition parts two nodes that share no group; one in two groups is a bridge', () => {
+  test('a partition parts two nodes that share no group; one in two groups is a bridge', () => {
     const pairs = (...groups: NodeId[][]) =>
       partition(groups, 'cut').map(({ from, to }) => `${from.at(-1)}${to.at(-1)}`);
     expect(pairs([a, b], [c]).sort()).toEqual(['13', '23', '31', '32']);
@@ -142,7 +142,7 @@ describe('all rules of a room', () => {
     );
   });
 
-  test('LINK-6 are as many as a full room needs, with a version', () => {
+  test('are as many as a full room needs, with a version', () => {
     const rules = Array.from({ length: MAX_RULES }, () => rule({ loss: 0.1 }));
     const fits = (roomState: object) => v.is(versionedRulesSchema, roomState);
     expect(fits({ version: 1, rules })).toBe(true);

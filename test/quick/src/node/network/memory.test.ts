@@ -54,7 +54,7 @@ describe('delays', () => {
 });
 
 describe('rules', () => {
-  test('MEMORY-5 act in their direction alone, on both lanes, beside the network’s own delay', () => {
+  test('act in their direction alone, on both lanes, beside the network’s own delay', () => {
     const rig = memory();
     const [a, b] = rig.nodes;
     rig.setRules(rule({ latencyMs: 50 }));
@@ -89,7 +89,7 @@ describe('a cut', () => {
   /** Cuts both directions, as if the link were closed. */
   const severed = [rule({ cut: true }), rule({ cut: true }, 2, 1)];
 
-  test('LINK-1 of one way lets nothing pass, on its way or sent later, and the sender knows; all passes back', () => {
+  test('of one way lets nothing pass, on its way or sent later, and the sender knows; all passes back', () => {
     const rig = memory();
     const [a, b] = rig.nodes;
     a.send(b, 1);

@@ -50,7 +50,7 @@ describe('what becomes of frames', () => {
     expect(a.ruled.counts(b.id).swallowed).toBe(2);
   });
 
-  test('RULED-2 a link that closes drops what waited for it, and the next begins with an empty line', () => {
+  test('a link that closes drops what waited for it, and the next begins with an empty line', () => {
     const rig = new Rig(2);
     const [a, b] = rig.nodes;
     rig.order({ rules: [rule({ bytesPerSecond: 1_000, queueBytes: 50_000 })] });
@@ -64,7 +64,7 @@ describe('what becomes of frames', () => {
     expect(b.eventLog.slice(-2)).toEqual(['up at 0', '#99 at 1000']);
   });
 
-  test('RULED-11 a restricted node only has the neighbours that it’s given, and only its stream is held back', () => {
+  test('a restricted node only has the neighbours that it’s given, and only its stream is held back', () => {
     const rig = new Rig(3);
     const [a, b, c] = rig.nodes;
     a.ruled.restrictTo(new Map([[b.id, 400]]));
@@ -126,7 +126,7 @@ describe('a sender that does not obey', () => {
   const lie = (liar: RigNode, to: RigNode, label: number, bytes = 100) =>
     liar.bare.send(to.id, labelled(numbered(0, bytes), label), 'stream');
 
-  test('RULED-4 a tab without rules puts no label in front, and nothing of it comes in', () => {
+  test('a tab without rules puts no label in front, and nothing of it comes in', () => {
     const rig = new Rig(2);
     const [liar, b] = rig.nodes;
     liar.bare.send(b.id, Uint8Array.of(1, ...numbered(0)), 'stream');
@@ -150,7 +150,7 @@ describe('a sender that does not obey', () => {
 
   const slow = { version: 3, rules: [rule({ latencyMs: 10 })] };
 
-  test('RULED-6 who has not taken the network that changed this direction is refused after a grace', () => {
+  test('who has not taken the network that changed this direction is refused after a grace', () => {
     const rig = new Rig(2);
     const [late, b] = rig.nodes;
     rig.order(slow, [b]);
@@ -170,7 +170,7 @@ describe('a sender that does not obey', () => {
     ['where the rule was lifted again', [], [slow, { version: 4 }]],
     ['where only another direction has changed', [slow], [slow, elsewhere]],
     ['where the sender heard first', [{ ...slow, version: 4 }], [slow]],
-  ])('RULED-6 nobody is refused %s', (_where, ofSender, ofReceiver) => {
+  ])('nobody is refused %s', (_where, ofSender, ofReceiver) => {
     const rig = new Rig(2);
     const [a, b] = rig.nodes;
     for (const roomState of ofSender) rig.order(roomState, [a]);
@@ -181,7 +181,7 @@ describe('a sender that does not obey', () => {
     expect(b.frames).toEqual([1]);
   });
 
-  test('RULED-7 one that labels rightly and does not wait is held to the rate in the long run', () => {
+  test('one that labels rightly and does not wait is held to the rate in the long run', () => {
     const rig = new Rig(2);
     const [liar, b] = rig.nodes;
     rig.order({ rules: [rule({ bytesPerSecond: 50_000 })] }, [b]);
@@ -255,7 +255,7 @@ const phases = fc.array(
   { minLength: 1, maxLength: 6 },
 );
 
-test('RULED-1 RULED-7 whatever the rules are, the stream keeps its order and no honest frame is refused', async () => {
+test('RULED-1 whatever the rules are, the stream keeps its order and no honest frame is refused', async () => {
   await fc.assert(
     fc.property(phases, fc.integer(), (all, seed) => {
       const rig = new Rig(2, { seed: String(seed), delay: () => 3 });

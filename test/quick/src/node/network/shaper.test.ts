@@ -48,7 +48,7 @@ describe('chance', () => {
   });
 
   test.each(['loss', 'duplicate', 'reorder', 'corrupt', 'bytesPerSecond'] as const)(
-    'SHAPER-2 taking %s away leaves what the others decide',
+    'taking %s away leaves what the others decide',
     (gone) => {
       const { [gone]: _, ...others } = ALL;
       const less = fatesOf(shaper(others), 200);
@@ -80,7 +80,7 @@ describe('the way of a frame', () => {
   test.each([
     ['a second of its rate', {}, 5_000],
     ['nothing', { queueBytes: 0 }, 100],
-  ])('LINK-2 a line holds %s if its rule says %j', (_what, queue, most) => {
+  ])('a line holds %s if its rule says %j', (_what, queue, most) => {
     const target = shaper({ bytesPerSecond: 5_000, ...queue });
     while (target.shape(0, FRAME, 'datagram').dropped === null);
     expect(target.queuedBytes(0)).toBe(most);
@@ -117,7 +117,7 @@ describe.each(SEEDS)('%i as seed', (seed) => {
     ['uniform', 60, 60 / Math.sqrt(3)],
     ['normal', 30, 30],
     ['long-tailed', 50, 50],
-  ])('SHAPER-4 %s latency has the mean and the spread that it says', (latencyShape, jitterMs, expected) => {
+  ])('%s latency has the mean and the spread that it says', (latencyShape, jitterMs, expected) => {
     const random = new Random(seed);
     const latency = { latencyMs: 100, jitterMs, latencyShape };
     const times = Array.from({ length: FRAMES }, () => drawLatency(latency, random.next));
@@ -126,7 +126,7 @@ describe.each(SEEDS)('%i as seed', (seed) => {
     expect(Math.abs(deviation - expected)).toBeLessThanOrEqual(0.05 * expected);
   });
 
-  test('SHAPER-5 loss has its share, and bursts their mean length', () => {
+  test('loss has its share, and bursts their mean length', () => {
     const runs = (faults: LinkFaults) => {
       const lost = fatesOf(shaper(faults, seed), FRAMES).map(isLost);
       const all = lost.filter(Boolean).length;
@@ -143,7 +143,7 @@ describe.each(SEEDS)('%i as seed', (seed) => {
   });
 });
 
-test('SHAPER-4 a normal draw that would be negative takes no time', () => {
+test('a normal draw that would be negative takes no time', () => {
   // The first draw gives the largest radius, and the second turns it below the mean.
   const worst = [1 - 2 ** -32, 0.5];
   const latency = { latencyMs: 30, jitterMs: 10, latencyShape: 'normal' } as const;
@@ -155,7 +155,7 @@ test.each([
   ['logarithm', naturalLog, Math.log, [2 ** -53, 2 ** -32, 0.1, 0.7, 1, 1.5, 3, 1e6]],
   ['exponential', exponential, Math.exp, [-40, -3.3, -0.1, 0, 0.5, 7, 40]],
   ['cosine', cosineOfTurn, turnOf, [0, 0.1, 0.25, 0.3, 0.5, 0.6, 0.75, 0.9, 1]],
-])('SHAPER-4 the %s is right by exact operations alone', (_name, ours, theirs, xs) => {
+])('the %s is right by exact operations alone', (_name, ours, theirs, xs) => {
   for (const x of xs) expect(Math.abs(ours(x) - theirs(x))).toBeLessThan(2e-14 * Math.max(1, Math.abs(theirs(x))));
 });
 

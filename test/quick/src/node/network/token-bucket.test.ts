@@ -6,7 +6,7 @@ import { type Bandwidth, BandwidthLimit } from '#src/node/network/shaper.ts';
 const lineOf = (more: Partial<Bandwidth> = {}) => new BandwidthLimit({ ...LINE, ...more }, 0);
 const LINE = { bytesPerSecond: 50_000, queueBytes: 64_000, burstBytes: 0 };
 
-test('SHAPER-6 a frame takes its bytes over the rate on a free line, and waits for those before it', () => {
+test('a frame takes its bytes over the rate on a free line, and waits for those before it', () => {
   const line = lineOf();
   expect(line.take(100, 1_000)).toBe(120);
   expect(line.take(100, 500)).toBe(130);
@@ -14,7 +14,7 @@ test('SHAPER-6 a frame takes its bytes over the rate on a free line, and waits f
   expect(line.take(1_000, 1_000)).toBe(1_020);
 });
 
-test('SHAPER-6 a free line is known as free however its times were rounded', () => {
+test('a free line is known as free however its times were rounded', () => {
   const line = lineOf({ bytesPerSecond: 70_001, queueBytes: 10 });
   let now = 0.1;
   for (let i = 0; i < 1_000; i++) {
@@ -32,7 +32,7 @@ test('what waits for a line still waits when it becomes another', () => {
   expect(line.take(20, 500)).toBe(45);
 });
 
-test('SHAPER-6 in no window leaves more than rate × t and the burst, or the frame that was being sent', async () => {
+test('in no window leaves more than rate × t and the burst, or the frame that was being sent', async () => {
   const frame = fc.record({ gapMs: fc.nat(40), bytes: fc.integer({ min: 1, max: 1_500 }) });
   await fc.assert(
     fc.property(fc.array(frame), fc.nat(5_000), fc.nat(6_000), (frames, burstBytes, queueBytes) => {

@@ -16,18 +16,18 @@ function damaged(): Uint8Array {
 describe('checks on arrival', () => {
   const otherRoom = frameFrom({}, {}, parseRoomCode('WXY346'));
   const poisoned = frameFrom({}, JSON.parse('{"__proto__":1}'));
-  test.each<[string, reason: string, by: string, Uint8Array]>([
-    ['INBOX-1', 'too-large', '?', new Uint8Array(MAX_FRAME_BYTES + 1)],
-    ['INBOX-1', 'malformed', '?', new Uint8Array(3)],
-    ['INBOX-1', 'version', '?', frameFrom().with(0, 99)],
-    ['INBOX-1', 'checksum', '?', damaged()],
-    ['INBOX-2', 'other-room', '?', otherRoom],
-    ['INBOX-2', 'impostor', '?', frameFrom({ sender: testNodeId(2) })],
-    ['INBOX-4', 'unknown-protocol', '?', frameFrom({ protocol: 'new' })],
-    ['INBOX-4', 'version', 'echo', frameFrom({ protocolVersion: 2 })],
-    ['INBOX-5', 'schema', 'echo', frameFrom({}, { text: 5 })],
-    ['INBOX-5', 'malformed', 'echo', poisoned],
-  ])('%s %s is counted, traced and not delivered', (_rule, reason, by, bytes) => {
+  test.each<[reason: string, by: string, Uint8Array]>([
+    ['too-large', '?', new Uint8Array(MAX_FRAME_BYTES + 1)],
+    ['malformed', '?', new Uint8Array(3)],
+    ['version', '?', frameFrom().with(0, 99)],
+    ['checksum', '?', damaged()],
+    ['other-room', '?', otherRoom],
+    ['impostor', '?', frameFrom({ sender: testNodeId(2) })],
+    ['unknown-protocol', '?', frameFrom({ protocol: 'new' })],
+    ['version', 'echo', frameFrom({ protocolVersion: 2 })],
+    ['schema', 'echo', frameFrom({}, { text: 5 })],
+    ['malformed', 'echo', poisoned],
+  ])('INBOX-2 INBOX-5 %s is counted, traced and not delivered', (reason, by, bytes) => {
     const { environment, node, protocol } = loneNode();
     node.receive(peer, bytes);
     expect(protocol.calls).toEqual([['start']]);
@@ -36,7 +36,7 @@ describe('checks on arrival', () => {
     expect(node.clocks().vector).not.toHaveProperty(peer);
   });
 
-  test('INBOX-3 a frame of an older incarnation is stale once a newer one was seen', () => {
+  test('a frame of an older incarnation is stale once a newer one was seen', () => {
     const { environment, node, protocol } = loneNode();
     node.receive(peer, frameFrom({ incarnation: 2 }));
     node.receive(peer, frameFrom({ incarnation: 1 }));

@@ -11,7 +11,7 @@ const self = testNodeId(0);
 const peer = testNodeId(1);
 
 describe('clocks', () => {
-  test('NODE-1 every event ticks, and the own entry counts the events of this incarnation', () => {
+  test('every event ticks, and the own entry counts the events of this incarnation', () => {
     const { environment, node, protocol } = loneNode(3);
     protocol.host.record('thought', { deep: true });
     protocol.host.send(peer, { text: 'hi' });
@@ -74,7 +74,7 @@ describe('the lifecycle', () => {
     ]);
   });
 
-  test('NODE-4 after stop no timer fires, nothing leaves and nothing is received', () => {
+  test('after stop no timer fires, nothing leaves and nothing is received', () => {
     const { environment, node, protocol } = loneNode();
     protocol.host.after(5, () => expect.unreachable('a timer fired after stop'));
     node.stop();
@@ -93,7 +93,7 @@ describe('the lifecycle', () => {
     expect(protocol.calls.at(-1)).toEqual(['stop']);
   });
 
-  test('NODE-4 what a protocol says as it is stopped still leaves', () => {
+  test('what a protocol says as it is stopped still leaves', () => {
     const { environment, node, protocol } = loneNode();
     protocol.stop = () => protocol.host.send(peer, { text: 'bye' });
     node.stop();
@@ -152,7 +152,7 @@ describe('the lifecycle', () => {
 });
 
 describe('timers', () => {
-  test('NODE-6 a timer fires once, when its time has come; the node asks to be woken for the earliest', () => {
+  test('a timer fires once, when its time has come; the node asks to be woken for the earliest', () => {
     const { environment, node, protocol } = loneNode();
     const fired: number[] = [];
     protocol.host.after(100, () => fired.push(environment.now));
@@ -167,7 +167,7 @@ describe('timers', () => {
     expect(fired).toEqual([100]);
   });
 
-  test('NODE-6 what throws is not swallowed, and does not keep other timers from their wake-up', () => {
+  test('what throws is not swallowed, and does not keep other timers from their wake-up', () => {
     const { environment, node, protocol } = loneNode();
     const fired: string[] = [];
     protocol.host.after(1, () => {
@@ -192,7 +192,7 @@ describe('timers', () => {
 
 describe('sending', () => {
   test.each(['no-link', 'overflow', 'too-large'] as const)(
-    'NODE-7 a send that ends in %s is a drop event and no exception',
+    'a send that ends in %s is a drop event and no exception',
     (outcome) => {
       const { environment, node, protocol } = loneNode();
       environment.outcome = outcome;
@@ -206,14 +206,14 @@ describe('sending', () => {
     },
   );
 
-  test('NODE-7 a message beyond the largest frame never reaches the transport', () => {
+  test('a message beyond the largest frame never reaches the transport', () => {
     const { environment, protocol } = loneNode();
     protocol.host.send(peer, { text: 'x'.repeat(MAX_FRAME_BYTES) });
     expect(environment.sent).toEqual([]);
     expect(environment.events.at(-1)).toMatchObject({ type: 'drop', reason: 'too-large' });
   });
 
-  test('NODE-8 a frame larger than a datagram goes on the stream, whatever its lane', () => {
+  test('a frame larger than a datagram goes on the stream, whatever its lane', () => {
     const { environment, protocol } = loneNode();
     protocol.host.send(peer, { text: 'short' });
     protocol.host.send(peer, { text: 'x'.repeat(20_000) });

@@ -12,7 +12,7 @@ function withGaps(protocol: EchoProtocol) {
 }
 
 describe('a commanded pause', () => {
-  test('NODE-9 freezes all, and then everything comes at once and in order, timers last', () => {
+  test('freezes all, and then everything comes at once and in order, timers last', () => {
     const { environment, node, protocol } = loneNode();
     withGaps(protocol);
     protocol.host.after(100, () => protocol.calls.push(['timer']));
@@ -44,7 +44,7 @@ describe('a commanded pause', () => {
     ]);
   });
 
-  test('NODE-9 news from outside waits too, in its place among what arrives', () => {
+  test('news from outside waits too, in its place among what arrives', () => {
     const { node, protocol } = loneNode();
     const told = () => node.dispatch(() => void protocol.calls.push(['told']));
     told();
@@ -60,7 +60,7 @@ describe('a commanded pause', () => {
     expect(protocol.calls).toHaveLength(5);
   });
 
-  test('NODE-9 keeps frames up to the named bytes and counts the rest', () => {
+  test('keeps frames up to the named bytes and counts the rest', () => {
     const { environment, node, protocol } = loneNode();
     node.pause();
     const frame = frameFrom({}, { text: 'x'.repeat(1_000_000) });
@@ -88,7 +88,7 @@ describe('a crash', () => {
 });
 
 describe('a real pause', () => {
-  test('NODE-11 a late wake-up is recorded once, and protocols hear of it before what is due', () => {
+  test('a late wake-up is recorded once, and protocols hear of it before what is due', () => {
     const { environment, node, protocol } = loneNode();
     withGaps(protocol);
     protocol.host.after(100, () => protocol.calls.push(['timer']));

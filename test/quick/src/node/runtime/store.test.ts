@@ -50,7 +50,7 @@ describe('store before send', () => {
     expect(environment.sent.map(({ to }) => to)).toEqual([other, peer]);
   });
 
-  test('STORE-3 a crash loses what was not durable, and what depended on it is never sent', () => {
+  test('a crash loses what was not durable, and what depended on it is never sent', () => {
     const { environment, node, disk, host } = storingNode();
     host.disk.put('a', 1);
     host.send(peer, { text: 'I have a' });
@@ -62,7 +62,7 @@ describe('store before send', () => {
     expect(environment.events.some(({ type }) => type === 'send')).toBe(false);
   });
 
-  test('STORE-3 the next incarnation finds what was durable and nothing else', () => {
+  test('the next incarnation finds what was durable and nothing else', () => {
     const { node, disk, host } = storingNode();
     host.disk.put('a', { list: [1] });
     disk.finishAll();
@@ -76,7 +76,7 @@ describe('store before send', () => {
     expect(next.environment.types().slice(0, 2)).toEqual(['start', 'restart']);
   });
 
-  test('STORE-4 who asks is told when all up to the end of the step is durable', () => {
+  test('who asks is told when all up to the end of the step is durable', () => {
     const { node, disk, host } = storingNode();
     let told = 0;
     node.step(() => {
@@ -90,7 +90,7 @@ describe('store before send', () => {
     expect(told).toBe(2);
   });
 
-  test('STORE-6 STORE-8 what waits for a disk that hangs has a limit: messages and answers are dropped, writes kept', () => {
+  test('what waits for a disk that hangs has a limit: messages and answers are dropped, writes kept', () => {
     const { environment, node, disk, host } = storingNode();
     host.disk.put('a', 1);
     const text = 'x'.repeat(1_000_000);
@@ -114,7 +114,7 @@ describe('store before send', () => {
 });
 
 describe('what is stored', () => {
-  test('STORE-5 is a copy, both ways, and is deleted', () => {
+  test('is a copy, both ways, and is deleted', () => {
     const { disk, host } = storingNode();
     const value = { list: [1] };
     host.disk.put('a', value);
@@ -128,7 +128,7 @@ describe('what is stored', () => {
     expect([...disk.durable.keys()]).toEqual(['/lamport']);
   });
 
-  test('STORE-6 has limits with names', () => {
+  test('has limits with names', () => {
     const { host } = storingNode();
     expect(() => host.disk.put('k'.repeat(MAX_KEY_LENGTH), 1)).toThrow(/key/);
     expect(() => host.disk.put('a', 'x'.repeat(MAX_VALUE_BYTES))).toThrow(/bytes/);

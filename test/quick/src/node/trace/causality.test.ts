@@ -92,7 +92,7 @@ describe('by hand', () => {
   const past = (index: Causality, event: TraceEvent) => standing(index, event, 'before');
   const future = (index: Causality, event: TraceEvent) => standing(index, event, 'after');
 
-  test('TRACE-3 TRACE-4 every other event is past, future or concurrent, in whatever order they came', () => {
+  test('TRACE-4 every other event is past, future or concurrent, in whatever order they came', () => {
     const index = indexOf(b2, a2, c1, a1, b1);
     expect(past(index, b2)).toEqual([b1, a1, a2]);
     expect(future(index, a1)).toEqual([b2, a2]);
@@ -100,7 +100,7 @@ describe('by hand', () => {
     expect([index.add({ ...a1 }), index.size]).toEqual([false, 5]);
   });
 
-  test('TRACE-8 the newest are kept, and nothing of the others', () => {
+  test('the newest are kept, and nothing of the others', () => {
     const index = new Causality(3);
     for (const event of [a2, c1, c.did(2, local), b2]) index.add(event);
     expect([...index.rows()].map(([node, { length }]) => [node, length])).toEqual([

@@ -63,22 +63,19 @@ describe('of a random execution', () => {
       expect(seenAt(mixed, at)).toEqual(seenAt(run.traceIndex, at));
   });
 
-  test.each(runs)(
-    'TRACE-18 flights are the messages between their two times (seed $seed)',
-    ({ events, traceIndex }) => {
-      const flights = events
-        .filter((event) => event.type === 'send')
-        .map((event) => {
-          const receipts = traceIndex.causality.receiptsOf(event).map(({ at }) => at);
-          const end = receipts.length > 0 ? Math.min(...receipts) : event.at + LOST_AFTER_MS;
-          return { from: event.at, end };
-        });
-      for (let at = 0; at < traceIndex.timeRange!.to; at += 29) {
-        const underWay = flights.filter(({ from, end }) => from <= at && end > at);
-        expect(flightsAt(traceIndex, at)).toHaveLength(underWay.length);
-      }
-    },
-  );
+  test.each(runs)('flights are the messages between their two times (seed $seed)', ({ events, traceIndex }) => {
+    const flights = events
+      .filter((event) => event.type === 'send')
+      .map((event) => {
+        const receipts = traceIndex.causality.receiptsOf(event).map(({ at }) => at);
+        const end = receipts.length > 0 ? Math.min(...receipts) : event.at + LOST_AFTER_MS;
+        return { from: event.at, end };
+      });
+    for (let at = 0; at < traceIndex.timeRange!.to; at += 29) {
+      const underWay = flights.filter(({ from, end }) => from <= at && end > at);
+      expect(flightsAt(traceIndex, at)).toHaveLength(underWay.length);
+    }
+  });
 });
 
 describe('states and links', () => {
@@ -138,7 +135,7 @@ describe('states and links', () => {
 });
 
 describe('messages', () => {
-  test('TRACE-18 one without a receipt is under way until it is given up, and then lost', () => {
+  test('one without a receipt is under way until it is given up, and then lost', () => {
     const traceIndex = traceIndexOf([new TracedIncarnation(A).did(100, sendTo(B))]);
     const end = 100 + LOST_AFTER_MS;
     const underWay = [99, 100, end - 1, end].map((at) => flightsAt(traceIndex, at).length);
@@ -155,14 +152,14 @@ describe('messages', () => {
     expect(arrivalsOf(send, receiptAt(testNodeId(2)))).toEqual([null]);
   });
 
-  test('TRACE-18 a lab’s own slow links count, too', () => {
+  test('a lab’s own slow links count, too', () => {
     const traceIndex = new TraceIndex();
     traceIndex.setLabLatencies([{ from: A, to: B, latencyMs: 12_000 }]);
     traceIndex.add(new TracedIncarnation(A).did(100, sendTo(B)));
     expect(flightsAt(traceIndex, 100)[0]!.givenUpAt).toBe(100 + LOST_AFTER_MS + 12_000);
   });
 
-  test('TRACE-18 of two copies the first one ends the flight, whichever is told first, however late', () => {
+  test('of two copies the first one ends the flight, whichever is told first, however late', () => {
     const b = new TracedIncarnation(B);
     const sending = new TracedIncarnation(A).did(100, sendTo(B));
     const receipts = [9_000, 9_500].map((at) => b.did(at, receiptFrom(A), { [A]: 1 }));
@@ -180,7 +177,7 @@ describe('messages', () => {
     lost: 4,
   });
 
-  test('TRACE-19 one whose receipt was not to be told is neither under way nor lost', () => {
+  test('one whose receipt was not to be told is neither under way nor lost', () => {
     const message = [1, 2, 3, 4, 5].find((number) => samplingLevelOf(A, number) === 0)!;
     const traceIndex = traceIndexOf([new TracedIncarnation(A).did(100, sendTo(B, message))]);
     traceIndex.addSummary(B, told(50, 0));
@@ -240,7 +237,7 @@ describe('what is kept', () => {
   });
 });
 
-describe('TRACE-21 a node’s times by the observer’s clock, 1,000 ms behind it,', () => {
+describe('a node’s times by the observer’s clock, 1,000 ms behind it,', () => {
   const clockOf = (...arrivals: [arrivedAt: number, tookMs: number][]) => {
     const clock = new ObservedClock();
     for (const [arrivedAt, tookMs] of arrivals) clock.arrived(arrivedAt - tookMs + 1_000, arrivedAt);

@@ -7,7 +7,7 @@ import { MAX_COUNTED_PROTOCOLS, Traffic } from '#src/node/trace/metrics.ts';
 import { TracedIncarnation, sendTo } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
-test('TRACE-2 a recorder gives the newest events in portions, and says how many are gone', () => {
+test('a recorder gives the newest events in portions, and says how many are gone', () => {
   const recorder = new Recorder(10);
   const incarnation = new TracedIncarnation(testNodeId(0));
   const excerpt = (since: number, limit: number) => {
@@ -25,7 +25,7 @@ test('TRACE-2 a recorder gives the newest events in portions, and says how many 
 });
 
 describe('traffic', () => {
-  test('TRACE-9 what the events add up to is what each node counted itself', () => {
+  test('what the events add up to is what each node counted itself', () => {
     const traffic = new Traffic();
     const byNode = new Map<string, Traffic>();
     const trafficOf = (id: string) => {
@@ -55,7 +55,7 @@ describe('traffic', () => {
     expect(traffic.all()['flood']!.bytesSent).toBe(sent.reduce((sum, bytes) => sum + bytes));
   });
 
-  test('TRACE-9 beyond the limit protocols count together', () => {
+  test('beyond the limit protocols count together', () => {
     const traffic = new Traffic();
     const send = (index: number, protocol: string) => {
       const node = testNodeId(index);

@@ -56,7 +56,7 @@ describe('there and back', () => {
     }
   });
 
-  test('TRACE-19 what nodes said of their telling comes back', () => {
+  test('what nodes said of their telling comes back', () => {
     const left = { sent: 1, sentBytes: 20, received: 3, receivedBytes: 40 };
     const leftOut = new Map([['p', left]]);
     const summary = { node: A, summary: { at: 4.5, level: 2, events: 3, lost: 1, leftOut } };
@@ -73,7 +73,7 @@ describe('there and back', () => {
     expect(readTraceFile(file)).toMatchObject({ events: EVENTS, activities: [activity] });
   });
 
-  test('TRACE-13 a file is read in pieces of any size, and without a last line break', () => {
+  test('a file is read in pieces of any size, and without a last line break', () => {
     const file = fileOf(EVENTS).trimEnd();
     for (const size of [7, 100_000]) {
       const reader = new TraceFileReader();
@@ -104,14 +104,14 @@ describe('what is refused', () => {
     ['more after the end', `${whole}\n${lines[1]}`, 18],
     ['a wrong field', edited(9, `"to":"${B}"`, '"to":"you"'), 9],
     ['a lesson without a time', edited(2, '{', '{"lesson":{},'), 2],
-  ])('TRACE-13 %s: one sentence names the line', (_what, file, line) => {
+  ])('%s: one sentence names the line', (_what, file, line) => {
     const read = readTraceFile(file);
     expect(read).toEqual({ ok: false, line, problem: expect.any(String) as string });
     expect(read.ok || read.problem).toMatchSnapshot();
     expect(read.ok || read.problem).toMatch(/^[^\n]*\.$/);
   });
 
-  test('TRACE-13 a line without an end is not waited for, nor written', () => {
+  test('a line without an end is not waited for, nor written', () => {
     const reader = new TraceFileReader();
     const most = 'x'.repeat(MAX_LINE_CHARACTERS);
     expect(reader.push(most).ok).toBe(true);

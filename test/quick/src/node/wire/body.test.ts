@@ -16,7 +16,7 @@ const nested = (depth: number): unknown => (depth === 0 ? 1 : [nested(depth - 1)
 const POISONED: unknown = JSON.parse('{"__proto__": 1}');
 
 describe('through bytes', () => {
-  test('WIRE-6 any JSON comes back as it was, and byte strings', async () => {
+  test('any JSON comes back as it was, and byte strings', async () => {
     await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), (value) => {
         fc.pre(isJson(value));
@@ -62,7 +62,7 @@ describe('through bytes', () => {
   });
 });
 
-test('WIRE-6 a value says how many bytes it takes', () => {
+test('a value says how many bytes it takes', () => {
   const smile = { bytes: new Uint8Array(300), smile: '😀' };
   expect(encodedBytes(smile)).toBe(encodeBody(smile).length);
 });

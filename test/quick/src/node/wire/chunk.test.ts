@@ -35,7 +35,7 @@ test('chunks share no memory with the frame', () => {
   expect(new Reassembler().accept(chunk!)).toEqual(frameOf(10));
 });
 
-test('CHUNK-3 a frame that never ends is garbage once it is too large, and the next one comes through', () => {
+test('a frame that never ends is garbage once it is too large, and the next one comes through', () => {
   const reassembler = new Reassembler();
   const [endless] = splitIntoChunks(frameOf(2 * PIECE)) as [Uint8Array];
   const most = Math.floor(MAX_BYTES_BY_LANE.stream / PIECE);
@@ -44,7 +44,7 @@ test('CHUNK-3 a frame that never ends is garbage once it is too large, and the n
   expect(accept(splitIntoChunks(frameOf(7)), reassembler)).toEqual([7]);
 });
 
-test('CHUNK-4 random chunks never throw, and make no more than was received', async () => {
+test('random chunks never throw, and make no more than was received', async () => {
   const some = fc.tuple(fc.nat(2), fc.uint8Array({ maxLength: 9 }));
   await fc.assert(
     fc.property(fc.array(some), (chunks) => {

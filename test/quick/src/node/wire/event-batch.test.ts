@@ -105,7 +105,7 @@ describe('there and back', () => {
     expect(decodeEventBatch(encodeBody(tooMany), A)).toBeUndefined();
   });
 
-  test('BATCH-5 what fits into no batch is passed over and counted, and what follows it comes', () => {
+  test('what fits into no batch is passed over and counted, and what follows it comes', () => {
     const long = 'b'.repeat(MAX_EVENT_BYTES);
     const keys = Array.from({ length: 40 }, (_, i) => [`k${i}`, 'x'.repeat(1_000)]);
     const often = Object.fromEntries(keys) as Record<string, string>;
@@ -117,7 +117,7 @@ describe('there and back', () => {
 });
 
 describe('bytes that nobody vouches for', () => {
-  test('BATCH-4 whatever the bytes: no exception, and what is taken a trace file may hold', () => {
+  test('whatever the bytes: no exception, and what is taken a trace file may hold', () => {
     const good = written(EVENTS);
     const head = { room: TEST_ROOM, exportedAt: 0, names: {} };
     let taken = 0;
@@ -134,7 +134,7 @@ describe('bytes that nobody vouches for', () => {
     expect(taken).toBeGreaterThan(0);
   });
 
-  test.each([['length'], [{ valueOf: 1 }], [-1]])('BATCH-4 nor is one of an event %j', (place) => {
+  test.each([['length'], [{ valueOf: 1 }], [-1]])('nor is one of an event %j', (place) => {
     const event = encodeBody([place, 1, { toString: 1, valueOf: 1 }, 1, 0, 0, 0, []]);
     const batch = { sentAt: 1, level: 0, lost: 0, leftOut: [], ids: [], events: [event] };
     expect(decodeEventBatch(encodeBody(batch), A)).toBeUndefined();
@@ -148,13 +148,13 @@ describe('bytes that nobody vouches for', () => {
       'too many entries',
       Object.fromEntries(Array.from({ length: MAX_VECTOR_ENTRIES }, (_, i) => [testNodeId(i + 1), 1])),
     ],
-  ] as const)('BATCH-4 nor is one whose vector gets %s', ([, entries]) => {
+  ] as const)('nor is one whose vector gets %s', ([, entries]) => {
     const second = annotation({}, 2);
     const events = [annotation({}, 1), { ...second, vector: { ...second.vector, ...entries } }];
     expect(decodeEventBatch(written(events), A)).toBeUndefined();
   });
 
-  test('BATCH-4 a batch that was cut off is none', () => {
+  test('a batch that was cut off is none', () => {
     const good = written(EVENTS);
     for (let length = 0; length < good.length; length++)
       expect(decodeEventBatch(good.subarray(0, length), A)).toBeUndefined();

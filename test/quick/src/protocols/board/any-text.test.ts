@@ -10,7 +10,7 @@ import { tries } from '../../../../support/tries.ts';
 import { at, indexesOf, reload } from '../../../../support/simulated/clusters.ts';
 import { boardCluster, write } from '../../../../support/simulated/board-cluster.ts';
 
-test('BOARD-19 any string reaches a classmate, the disk and an observer as it was written, in all nine engines', async () => {
+test('any string reaches a classmate, the disk and an observer as it was written, in all nine engines', async () => {
   const engines = BOARD_ENGINES.map((name) => EVERY_ENGINE[name]);
   await fc.assert(
     fc.property(anyWords, (words) => {

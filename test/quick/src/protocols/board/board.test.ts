@@ -108,13 +108,13 @@ describe('an edit', () => {
     ['too long a text', { do: 'type', key: 'k', position: 0, text: 'x'.repeat(1_001) }],
     ['a position before the first', erase(-1, 1)],
     ['too long an erasure', erase(0, 4_001)],
-  ])('BOARD-2 that is none is refused with a sentence, and nothing happens: %s', (_, action) => {
+  ])('that is none is refused with a sentence, and nothing happens: %s', (_, action) => {
     const board = at(unlinked(1), 0);
     expect(() => board.edit(action)).toThrowErrorMatchingSnapshot();
     expect([board.records.length, board['store'].bytes]).toEqual([0, 0]);
   });
 
-  test('BOARD-2 has to have room: a full board says what there is too much of', () => {
+  test('has to have room: a full board says what there is too much of', () => {
     const board = at(unlinked(1, [LWW]), 0);
     const fill = () => {
       for (let i = 0; i < MAX_CONTENT_BYTES / 500; i++)
@@ -150,7 +150,7 @@ describe('an edit', () => {
     expect(at(cluster, 1).edit(add('d')).edit).toBe(`${idOf(cluster, 1)}/2/1`);
   });
 
-  test('BOARD-27 costs its receiver no write of its own', () => {
+  test('costs its receiver no write of its own', () => {
     const cluster = unlinked(2, [CRDT], { maxWriteMs: 0 });
     link(cluster, [0, 1]);
     cluster.time.runFor(1_000);
@@ -164,7 +164,7 @@ describe('an edit', () => {
     expect(writes() - before).toBeLessThanOrEqual(8);
   });
 
-  test('BOARD-27 is stored together with the edits of others that it builds on', () => {
+  test('is stored together with the edits of others that it builds on', () => {
     const cluster = unlinked(2, [CRDT], { maxWriteMs: 0 });
     link(cluster, [0, 1]);
     cluster.time.runFor(500);
@@ -377,7 +377,7 @@ describe('authors', () => {
     expect(everybodysItems()).toEqual(['real', 'real', 'real']);
   });
 
-  test('BOARD-14 one node can’t fill the board with incarnations, and its last one is told why it can’t write', () => {
+  test('one node can’t fill the board with incarnations, and its last one is told why it can’t write', () => {
     const { cluster, liar, say, everybodysItems } = withLiar();
     for (let incarnation = 1; incarnation <= MAX_REPLICAS; incarnation++) {
       const message: BoardMessage = {
@@ -431,7 +431,7 @@ describe('engines', () => {
     ]);
   });
 
-  test('BOARD-8 bytes that are none of an engine are recorded, and change nothing in it', () => {
+  test('bytes that are none of an engine are recorded, and change nothing in it', () => {
     const strange: EngineFactory = () => Object.assign(new CrdtEngine(), { apply: () => Uint8Array.of(1, 2, 3) });
     const cluster = mixed((index) => [LWW, index === 0 ? strange : CRDT]);
     link(cluster, ...line(3));

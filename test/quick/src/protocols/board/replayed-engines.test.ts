@@ -54,24 +54,18 @@ function expectReplayToEqual(board: Board, name: BoardEngineName): void {
 
 const seeds = Array.from({ length: tries(4, 100) }, (_, nth) => nth + 1);
 
-test.each(seeds)(
-  'BOARD-25 a replay of the log is what an engine does at each node, with its costs: seed %i',
-  async (seed) => {
-    const names = BOARD_ENGINES.filter((name) => name !== 'lww-hybrid');
-    const boards = lesson(seed, names, await fc.sample(anyAction(), { numRuns: 40, seed }));
-    for (const name of names) expectReplayToEqual(boards[seed % NODES]!, name);
-  },
-);
+test.each(seeds)('a replay of the log is what an engine does at each node, with its costs: seed %i', async (seed) => {
+  const names = BOARD_ENGINES.filter((name) => name !== 'lww-hybrid');
+  const boards = lesson(seed, names, await fc.sample(anyAction(), { numRuns: 40, seed }));
+  for (const name of names) expectReplayToEqual(boards[seed % NODES]!, name);
+});
 
 // A board's hybrid clock also counts an edit that changes nothing, and an engine's own clock doesn't.
-test.each(seeds)(
-  'BOARD-25 so is a replay with hybrid clocks, if every edit changes something: seed %i',
-  async (seed) => {
-    const effective = anyAction().filter((action) => !isRemoval(action) && action.do !== 'move');
-    const boards = lesson(seed, ['lww-hybrid'], await fc.sample(effective, { numRuns: 40, seed }));
-    expectReplayToEqual(boards[seed % NODES]!, 'lww-hybrid');
-  },
-);
+test.each(seeds)('so is a replay with hybrid clocks, if every edit changes something: seed %i', async (seed) => {
+  const effective = anyAction().filter((action) => !isRemoval(action) && action.do !== 'move');
+  const boards = lesson(seed, ['lww-hybrid'], await fc.sample(effective, { numRuns: 40, seed }));
+  expectReplayToEqual(boards[seed % NODES]!, 'lww-hybrid');
+});
 
 test('an engine that a board takes up later has what the others have written in it, and can write', () => {
   const [few, more] = [factoriesOf(['lww']), factoriesOf(['lww', 'yjs'])];

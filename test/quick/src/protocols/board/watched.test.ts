@@ -73,7 +73,7 @@ test('it knows what any nodes had at any time', () => {
   expect(textOf([2], now)).toBe(textOf([0, 1, 2, 3], whileApart));
 });
 
-test('WATCHED-3 an observer that comes late gets all edits within a second, also those of an author who has left', () => {
+test('an observer that comes late gets all edits within a second, also those of an author who has left', () => {
   const { cluster, page } = healed();
   for (let nth = 0; nth < 100; nth++) {
     write(cluster, 1, plus(1));
@@ -198,7 +198,7 @@ describe('WATCHED-4 a node that lies', () => {
     expect(board.missingEditCount(idsOf(cluster), cluster.time.now())).toBe(1);
   });
 
-  test('WATCHED-8 once it’s removed, leaves only the edits that the class has', () => {
+  test('once it’s removed, leaves only the edits that the class has', () => {
     const { cluster, page, liar, board, showPage } = lying();
     showPage(signedBatch(liar, [{ action: plus(1) }]));
     expect(board.edits).toHaveLength(5);
@@ -206,7 +206,7 @@ describe('WATCHED-4 a node that lies', () => {
     expect(board.log.signed.edits.seen).toEqual(at(cluster, 0).seen);
   });
 
-  test('WATCHED-8 can only make the observer keep a few large reports, over all editions, and one after its removal', () => {
+  test('can only make the observer keep a few large reports, over all editions, and one after its removal', () => {
     const reports = new SeenReports(0);
     const keys = Array.from({ length: MAX_REPLICAS }, (_, nth) =>
       replicaKeyOf({ node: testNodeId(nth), incarnation: 1 }),
@@ -252,7 +252,7 @@ describe('WATCHED-4 a node that lies', () => {
   });
 });
 
-test('WATCHED-6 a node’s latest offer counts in whatever order the annotations come, unless it’s too long', () => {
+test('a node’s latest offer counts in whatever order the annotations come, unless it’s too long', () => {
   const { cluster, page } = watchedCluster(3);
   const offers = [['old', 'new'], ['taken back', null], ['x'.repeat(MAX_OFFER_BYTES + 1)]];
   for (const [index, codes] of offers.entries()) for (const code of codes) at(cluster, index).recordOffer(code);

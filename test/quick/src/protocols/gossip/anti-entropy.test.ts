@@ -20,7 +20,7 @@ test('neighbours that have heard the same spend one small message, whatever they
   expect(encodedBytes(arrived[0]!.message)).toBeLessThan(32);
 });
 
-describe('ENTROPY-2 neighbours that have not', () => {
+describe('neighbours that have not', () => {
   test('both get what they lack, what the other has said itself or has beyond a gap included', () => {
     const { cluster, payloads, delivered } = gossipCluster(2);
     at(cluster, 0).broadcast('a');
@@ -120,7 +120,7 @@ test('6 each silent comparison comes later, up to 4 s, and soon after anything n
   expect(within(200)).toBe(2);
 });
 
-test('ENTROPY-7 switched off, a node neither compares nor answers who does', () => {
+test('switched off, a node neither compares nor answers who does', () => {
   const { cluster, arrived, payloads } = gossipCluster(2);
   at(cluster, 1).setOptions({ ...DEFAULT_OPTIONS, antiEntropy: false });
   at(cluster, 0).broadcast('a');
@@ -150,7 +150,7 @@ test('two nodes that remember different incarnations compare them less and less 
   expect(delivered[1]).toHaveLength(MAX_SOURCES + 1);
 });
 
-test('GOSSIP-6 nobody can claim that somebody’s next broadcasts are lost', () => {
+test('nobody can claim that somebody’s next broadcasts are lost', () => {
   const { cluster, payloads } = gossipCluster(3);
   cluster.linkAll();
   at(cluster, 1).broadcast('first');
@@ -163,7 +163,7 @@ test('GOSSIP-6 nobody can claim that somebody’s next broadcasts are lost', () 
   expect(payloads(0)).toEqual(['first', 'second']);
 });
 
-test('GOSSIP-6 what nobody keeps any more is told as missed, and the rest arrives', () => {
+test('what nobody keeps any more is told as missed, and the rest arrives', () => {
   const { cluster, payloads } = gossipCluster(2);
   for (let n = 1; n <= MAX_KEPT_BROADCASTS + 10; n++) at(cluster, 0).broadcast(n);
   link(cluster, [0, 1]);

@@ -60,7 +60,7 @@ describe('CAUSAL-3 a broadcast', () => {
   });
 });
 
-describe('CAUSAL-4 what is held', () => {
+describe('what is held', () => {
   test('for as long as may be is delivered out of order, and says so', () => {
     const { cluster, take, delivered } = listening();
     take({ origin: c, causes: [past(a)] });
@@ -107,7 +107,7 @@ test('what was given up as lost is not waited for', () => {
   expect(delivered).toMatchObject([{ id: `${a}.1.3`, outOfOrder: false }]);
 });
 
-test('CAUSAL-7 switched off, it delivers what is held; on again, what was delivered before counts', () => {
+test('switched off, it delivers what is held; on again, what was delivered before counts', () => {
   const { take, node, ids, delivered } = listening();
   take({ origin: a, sequence: 2 });
   take({ origin: b, causes: [past(a, 2)] });

@@ -72,7 +72,7 @@ test('GOSSIP-3 who comes late gets what was said before, from neighbours of neig
   expect(payloads(3)).toEqual(['a', 'b', 'c']);
 });
 
-test('GOSSIP-4 a payload is told as it was; what is too large or no plain JSON is refused', () => {
+test('a payload is told as it was; what is too large or no plain JSON is refused', () => {
   const { cluster, payloads } = gossipCluster(1);
   const payload = { list: [1] };
   at(cluster, 0).broadcast(payload);
@@ -82,7 +82,7 @@ test('GOSSIP-4 a payload is told as it was; what is too large or no plain JSON i
     expect(() => at(cluster, 0).broadcast(unfit as Json)).toThrow(UnfitPayload);
 });
 
-describe('GOSSIP-9 what does not fit', () => {
+describe('what does not fit', () => {
   test('a node takes nothing of its own incarnation from others', () => {
     const { cluster, delivered } = gossipCluster(1);
     at(cluster, 0).receive(STRANGER, tell({ origin: idOf(cluster, 0) }, { origin: idOf(cluster, 0), incarnation: 2 }));
@@ -109,7 +109,7 @@ describe('GOSSIP-11 what others pass on', () => {
   });
 });
 
-test('GOSSIP-7 no number of invented nodes makes this one forget its neighbours', () => {
+test('no number of invented nodes makes this one forget its neighbours', () => {
   const { cluster, payloads } = gossipCluster(3);
   cluster.linkAll();
   at(cluster, 1).broadcast('first');

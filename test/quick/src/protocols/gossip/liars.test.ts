@@ -26,7 +26,7 @@ test('GOSSIP-11 broadcasts without a signature don’t keep a late node from get
   expect(payloads(1)).toEqual(['honest']);
 });
 
-test('GOSSIP-9 a broadcast with the most hops and the highest number is passed on like any other', () => {
+test('a broadcast with the most hops and the highest number is passed on like any other', () => {
   const { cluster, payloads } = gossipCluster(2);
   step(cluster, 0, (gossip) => gossip.receive(STRANGER, tell({ hops: MAX_HOPS, sequence: TICKS_PER_INCARNATION })));
   cluster.time.runFor(1_000);
@@ -97,7 +97,7 @@ test.each([
   expect(of(reply).flatMap(({ message }) => message.broadcasts)).toHaveLength(MAX_FUTILE_REPAIRS);
 });
 
-test('ENTROPY-5 empty digests only draw a few replies', () => {
+test('empty digests only draw a few replies', () => {
   const { cluster, lie, of } = lineWithLiar();
   cluster.time.runFor(HOPS_MS);
   at(cluster, 1).broadcast('hi');
@@ -105,7 +105,7 @@ test('ENTROPY-5 empty digests only draw a few replies', () => {
   expect(of('digest').filter(({ to }) => to === 0)).toHaveLength(PROMPTED_MESSAGES.burst);
 });
 
-test('TREE-12 hints at invented broadcasts don’t crowd out a true one', () => {
+test('hints at invented broadcasts don’t crowd out a true one', () => {
   const { cluster, lie, payloads } = lineWithLiar({ choices: ALONE });
   blackhole(cluster, [2, 1]);
   at(cluster, 2).broadcast('missed');
@@ -117,7 +117,7 @@ test('TREE-12 hints at invented broadcasts don’t crowd out a true one', () => 
   expect(payloads(1)).toEqual(['missed']);
 });
 
-test('TREE-11 a relay can’t cut off a node that has grafted, by claiming to tell it', () => {
+test('a relay can’t cut off a node that has grafted, by claiming to tell it', () => {
   const { cluster, lie, payloads } = lineWithLiar({ choices: ALONE });
   lie(tell({ payload: 'first', sentTo: [idOf(cluster, 2)] }));
   at(cluster, 1).receive(idOf(cluster, 2), { type: 'graft', origins: [STRANGER], ranges: [] });
@@ -125,7 +125,7 @@ test('TREE-11 a relay can’t cut off a node that has grafted, by claiming to te
   expect(payloads(2)).toEqual(['second']);
 });
 
-test('TREE-11 a relay can’t displace a grafted link, by claiming a shorter path', () => {
+test('a relay can’t displace a grafted link, by claiming a shorter path', () => {
   const { cluster, lie, of } = lineWithLiar({ choices: ALONE });
   lie(tell({}));
   at(cluster, 1).receive(idOf(cluster, 2), {
@@ -148,7 +148,7 @@ test('a neighbour that ignores prunes doesn’t draw one with every old broadcas
   expect(of('prune').map(({ message }) => message.origins.length)).toEqual([MAX_BATCH_ITEMS, PROMPTED_MESSAGES.burst]);
 });
 
-test('GOSSIP-6 a report at the last moment doesn’t make a node give up on a broadcast that has only just gone missing', () => {
+test('a report at the last moment doesn’t make a node give up on a broadcast that has only just gone missing', () => {
   const store = new BroadcastStore(testNodeId(0), 1);
   const source = { origin: STRANGER, incarnation: 1 };
   store.add(makeBroadcast({ sequence: 2 }), null);
@@ -199,7 +199,7 @@ describe('GOSSIP-12 a false signature', () => {
   });
 });
 
-test('GOSSIP-13 a forgotten origin’s held broadcasts are dropped, and no other waits for them', () => {
+test('a forgotten origin’s held broadcasts are dropped, and no other waits for them', () => {
   const { cluster, lie, payloads } = lineWithLiar({ choices: { causal: true } });
   lie(
     tell(

@@ -28,7 +28,7 @@ function ring() {
   return { ...made, ways, say, repair };
 }
 
-describe('TREE-1 in a full mesh', () => {
+describe('in a full mesh', () => {
   test('the first broadcast of each node costs N - 1 messages of one hop, and so does every other', () => {
     const { cluster, of, delivered } = gossipCluster(6);
     cluster.linkAll();

@@ -25,7 +25,7 @@ function storeOf() {
 const first = (origin: NodeId) => ({ origin, incarnation: 1 });
 const run = (first: number, last: number, origin = a, incarnation = 1) => ({ origin, incarnation, first, last });
 
-describe('GOSSIP-5 what is kept is bounded, and who takes most of it makes room', () => {
+describe('what is kept is bounded, and who takes most of it makes room', () => {
   test('in number', () => {
     const { store, take } = storeOf();
     for (let n = 1; n <= 10; n++) take(b, n);
@@ -46,8 +46,8 @@ describe('GOSSIP-5 what is kept is bounded, and who takes most of it makes room'
   });
 });
 
-describe('GOSSIP-7 of many incarnations', () => {
-  test('the one that was silent longest is forgotten and not taken again, never the own one (GOSSIP-9)', () => {
+describe('of many incarnations', () => {
+  test('the one that was silent longest is forgotten and not taken again, never the own one', () => {
     const { store, take } = storeOf();
     take(self);
     for (let i = 1; i < MAX_SOURCES; i++) take(testNodeId(i));

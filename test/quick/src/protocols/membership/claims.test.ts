@@ -108,7 +108,7 @@ test('SWIM-6 a node contradicts what is bad news of its present incarnation, by 
 });
 
 describe('what a node makes of a claim', () => {
-  test('SWIM-7 a suspicion after more refutations is a new one', () => {
+  test('a suspicion after more refutations is a new one', () => {
     const { beliefs, clock, state } = believer();
     const at = (now: number) => {
       clock.now = now;
@@ -125,7 +125,7 @@ describe('what a node makes of a claim', () => {
   });
 
   test.each([{ refutations: 1 }, { incarnation: 2 }])(
-    'MEMBER-8 who said %o since then is not buried by an old word of the server',
+    'who said %o since then is not buried by an old word of the server',
     (rise) => {
       const { beliefs, state } = believer();
       const member = beliefs.linkOpened(PEER);
@@ -142,13 +142,13 @@ describe('what a node makes of a claim', () => {
     ['alive', MAX_HEARD_MS, 'alive'],
     ['dead', MAX_HEARD_MS, 'dead'],
     ['left', MAX_HEARD_MS, 'left'],
-  ] as const)('MEMBER-12 that an unknown node was %s, heard %i ms ago: it is %s', (said, heardMs, held) => {
+  ] as const)('that an unknown node was %s, heard %i ms ago: it is %s', (said, heardMs, held) => {
     const { beliefs, state } = believer();
     beliefs.learn(claim({ state: said, heardMs }), OTHER);
     expect(state()).toBe(held);
   });
 
-  test('MEMBER-12 in a full roster the dead whom nobody heard for longest make room, and nobody who lives', () => {
+  test('in a full roster the dead whom nobody heard for longest make room, and nobody who lives', () => {
     const { beliefs, clock, state } = believer();
     const ids = Array.from({ length: MAX_KNOWN_NODES + 4 }, (_, i) => testNodeId(i + 1));
     const [linked, first, second, third, ...others] = ids as [NodeId, NodeId, NodeId, NodeId];

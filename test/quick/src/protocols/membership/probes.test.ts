@@ -19,8 +19,7 @@ function watchSends(cluster: MembershipCluster) {
   return (type: string, from: number) => sent.filter((each) => each.message.type === type && each.from === from);
 }
 
-const healthOf = (cluster: MembershipCluster, index: number) =>
-  at(cluster, index).inspect().health;
+const healthOf = (cluster: MembershipCluster, index: number) => at(cluster, index).inspect().health;
 
 describe('a quiet class', () => {
   test.each([6, 12, 24])('of %i nodes: each sends five messages a second, and no more', (nodes) => {
@@ -68,7 +67,7 @@ describe('a ping that is not answered', () => {
 });
 
 describe('a node that doubts itself', () => {
-  test('SWIM-8 waits for longer, until it is answered again and again', () => {
+  test('waits for longer, until it is answered again and again', () => {
     const doubting = () => {
       const cluster = settledCluster(2);
       const [{ id: by }, { id, node, protocols }] = [cluster.members[0]!, cluster.members[1]!];
@@ -100,7 +99,7 @@ describe('a node that doubts itself', () => {
     expect(healthOf(answered, 1)).toBe(0);
   });
 
-  test('SWIM-8 has heard of nobody, or did not run; a death that others see too is no reason', () => {
+  test('has heard of nobody, or did not run; a death that others see too is no reason', () => {
     const cluster = settledCluster(6);
     cluster.members[5]!.crash();
     cluster.time.runFor(8_000);
@@ -114,7 +113,7 @@ describe('a node that doubts itself', () => {
     expect(healthOf(cluster, 0)).toBeGreaterThan(0);
   });
 
-  test('SWIM-8 a side that a split cut off and that buried the other notices soon who of its own falls silent', () => {
+  test('a side that a split cut off and that buried the other notices soon who of its own falls silent', () => {
     const cluster = settledCluster(8);
     split(cluster, [0, 1, 2, 3]);
     runUntil(cluster, () =>

@@ -28,7 +28,7 @@ function judged() {
   return { cluster, one: one!, isDead };
 }
 
-test('FENCE-1, 3 what more than half say for two seconds is believed; who hears nobody stays what it was', () => {
+test('what more than half say for two seconds is believed; who hears nobody stays what it was', () => {
   const { cluster, isDead } = judged();
   expect([isDead(2, 10_000), isDead(3, 1_500), isDead(3, 1_500)]).toEqual([false, false, true]);
   cluster.time.runFor(10_000);
@@ -75,7 +75,7 @@ test.each<[string, Verdict[], Verdict | null]>([
   ['more than half', ['dead', 'dead', 'alive'], 'dead'],
   ['half', ['dead', 'alive'], null],
   ['the largest of three parts', ['dead', 'dead', 'alive', 'suspect'], null],
-])('BELIEF-1 the verdict of a class: what %s of those who tell of a node hold', (_share, held, verdict) => {
+])('the verdict of a class: what %s of those who tell of a node hold', (_share, held, verdict) => {
   const of = 'the node' as NodeId;
   const doubtsOf = (own: Verdict) => ({ suspect: own === 'suspect' ? [of] : [], dead: own === 'dead' ? [of] : [] });
   const voters = held.map((each, i) => [`voter ${i}` as NodeId, doubtsOf(each)] as const);

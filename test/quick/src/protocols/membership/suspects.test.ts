@@ -16,7 +16,7 @@ const verdictsOn = (cluster: MembershipCluster, by: number, of: number) =>
   verdictsOf(cluster, by).flatMap(({ peer, verdict }) => (peer === of ? [verdict] : []));
 
 describe('suspicion', () => {
-  test('MEMBER-7 silence makes suspect within three seconds, and dead only after 4 s more', () => {
+  test('silence makes suspect within three seconds, and dead only after 4 s more', () => {
     const cluster = settledCluster(8);
     cluster.members[7]!.crash();
     const suspected = runUntil(cluster, () => statesOf(cluster, 7).every((state) => state === 'suspect'));
@@ -29,7 +29,7 @@ describe('suspicion', () => {
     expect(verdictsOn(cluster, 0, 7)).toEqual(['alive', 'suspect', 'dead']);
   });
 
-  test('MEMBER-7 it is measured on the monotonic clock: the time of day may jump as it likes', () => {
+  test('it is measured on the monotonic clock: the time of day may jump as it likes', () => {
     const cluster = settledCluster(2);
     for (const byMs of [3_600_000, -7_200_000]) {
       cluster.members[0]!.wallClock.jump(byMs);
@@ -73,7 +73,7 @@ describe('suspicion', () => {
 });
 
 describe('a second witness', () => {
-  test('MEMBER-8 whoever is silent and was seen to go is dead at once', () => {
+  test('whoever is silent and was seen to go is dead at once', () => {
     const cluster = settledCluster(4);
     cluster.members[1]!.crash();
     runUntil(cluster, () => stateOf(cluster, 0, 1) === 'suspect');
@@ -85,7 +85,7 @@ describe('a second witness', () => {
     );
   });
 
-  test('MEMBER-8 a false word buries nobody, and counts no more once the node was heard', () => {
+  test('a false word buries nobody, and counts no more once the node was heard', () => {
     const cluster = settledCluster(4, [
       [0, 1],
       [1, 2],

@@ -26,7 +26,7 @@ test.each([
   ['within lost words', type(4, 'fat '), 'fat cat sat\ndog'],
   ['that erases lost and kept letters', erase(4, 8), 'sat\ndog'],
   ['that only erases lost letters', erase(0, 4), 'cat sat\ndog'],
-])('COMPARE-7 after a loss, an edit %s lands where its author meant it', (_, action, text) => {
+])('after a loss, an edit %s lands where its author meant it', (_, action, text) => {
   expect(after(action, 'lww')).toEqual([text, 'big old '.length]);
   expect(after(action, 'lww-paragraph')).toEqual([text, 'big old '.length]);
 });

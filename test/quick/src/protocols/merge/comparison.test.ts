@@ -26,7 +26,7 @@ import { erase, plus, set, type } from '../../../../support/merge/actions.ts';
 const partsOf = ({ versions }: FieldResult) => versions.flat().filter((part): part is ComparedPart => 'text' in part);
 
 describe.each(ALL_ENGINES)('%s, for random edits', (name) => {
-  test('COMPARE-1, COMPARE-2, COMPARE-6 the result is the engine’s, and the marks are the ledger’s', async () => {
+  test('COMPARE-1, the result is the engine’s, and the marks are the ledger’s', async () => {
     await fc.assert(
       fc.property(anySession, (session) => {
         const mesh = play(EVERY_ENGINE[name], session);
@@ -83,14 +83,14 @@ function written({ versions: [parts] }: FieldResult): string {
   return parts!.map((part) => ('count' in part ? '…' : part.mark === 'lost' ? `[${part.text}]` : part.text)).join('');
 }
 
-test('COMPARE-3 lost words stand where they were typed, in their author’s name', () => {
+test('lost words stand where they were typed, in their author’s name', () => {
   const apart = { Dove: [type(0, '1'), type(3, '2'), type(5, '3')], Swift: [type(1, '-')] };
   const [lww] = resultsOf({ before: [type(0, 'abc')], apart }, 'lww');
   expect(written(lww!)).toBe('[1]a-b[2]c[3]');
   expect(lww).toMatchObject({ verdict: 'lost', authors: [writerId(0)], isLostToClock: false });
 });
 
-test('COMPARE-4 a register chooses between two values, and only a slow clock makes it lose one', () => {
+test('a register chooses between two values, and only a slow clock makes it lose one', () => {
   const both = { before: [set('old')], apart: { Dove: [set('a')], Swift: [set('b')] } };
   expect(resultsOf(both, 'lww', 'yjs', 'crdt').map(({ verdict }) => verdict)).toEqual([
     'chosen',
@@ -103,7 +103,7 @@ test('COMPARE-4 a register chooses between two values, and only a slow clock mak
     expect([result.verdict, written(result)]).toEqual(['kept', 'a']);
 });
 
-test('COMPARE-5 a long text is folded down to the same places in every engine', () => {
+test('a long text is folded down to the same places in every engine', () => {
   const words = 'word '.repeat(200);
   const mergeCase = {
     before: [type(0, words), type(0, words)],
@@ -122,7 +122,7 @@ test('COMPARE-5 a long text is folded down to the same places in every engine', 
   expect(written(whole)).toHaveLength(2_000);
 });
 
-test('COMPARE-5 after a split, its edits are never folded, and a counter begins with what all sides had', () => {
+test('after a split, its edits are never folded, and a counter begins with what all sides had', () => {
   const before = [type(0, 'word '.repeat(200)), plus(2), plus(3)];
   const precedesSplit = ({ author }: Edit) => author.node === INITIAL_AUTHOR;
   const { fields } = playCase(

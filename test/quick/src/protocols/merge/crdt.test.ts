@@ -25,7 +25,7 @@ import {
 
 const newClass = (replicas = 2) => new MergeClass({ make: () => new CrdtEngine(), replicas });
 
-test('CRDT-1 a register keeps what was written at once, in an order of its own; a write replaces what its author saw', () => {
+test('a register keeps what was written at once, in an order of its own; a write replaces what its author saw', () => {
   const mesh = newClass(7);
   for (const [who, value] of [9, 'b', null, 10, true, 'a', false].entries()) mesh.at(who).edit(set(value));
   mesh.meet();
@@ -36,7 +36,7 @@ test('CRDT-1 a register keeps what was written at once, in an order of its own; 
   expect(seen(mesh, 'value')[0]).toEqual(['all seen', 'so have I']);
 });
 
-test('CRDT-2 a counter is the sum of all increments, each of them once', () => {
+test('a counter is the sum of all increments, each of them once', () => {
   const mesh = newClass(3);
   for (const [who, by] of [5, -7, 20].entries()) mesh.at(who).edit(plus(by));
   for (const who of [1, 2, 1]) mesh.at(0).syncFrom(mesh.at(who));
@@ -136,7 +136,7 @@ describe('a list', () => {
     );
   });
 
-  test('CRDT-8 shows one of two moves at once and keeps both, until somebody moves the item again', () => {
+  test('shows one of two moves at once and keeps both, until somebody moves the item again', () => {
     const mesh = newClass();
     for (const item of ['a', 'b', 'c']) mesh.editAndSync(0, insert(9, item));
     mesh.at(0).edit(move(1, 0));
@@ -153,7 +153,7 @@ describe('a list', () => {
     expect(mesh.at(1).engine.conflicts()).toEqual([]);
   });
 
-  test('CRDT-8 keeps an item that is moved while another drops it', () => {
+  test('keeps an item that is moved while another drops it', () => {
     const mesh = newClass();
     for (const item of ['a', 'b', 'c']) mesh.editAndSync(0, insert(9, item));
     mesh.at(0).edit(drop(0));
@@ -166,7 +166,7 @@ describe('a list', () => {
   });
 });
 
-test('CRDT-9 what names what its author cannot have seen is refused and changes nothing', () => {
+test('what names what its author cannot have seen is refused and changes nothing', () => {
   const member = newcomer(() => new CrdtEngine());
   const nowhere = editIdOf({ author: { node: testNodeId(5), incarnation: 1 }, number: 99 });
   const place = { parent: { edit: nowhere, index: 0 }, side: 'rights' };

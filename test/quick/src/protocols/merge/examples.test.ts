@@ -52,12 +52,9 @@ test.each([
 test.each([
   ['automerge', 'interleaved'],
   ['crdt', 'kept'],
-] as const)(
-  'COMPARE-8 if three add two items each to the top of a list, the verdict for %s is %s',
-  (engine, verdict) => {
-    const onTop = (...items: string[]) =>
-      items.map((item) => ({ do: 'insert', key: 'list', position: 0, item }) as const);
-    const apart = { Dove: onTop('apples', 'red'), Swift: onTop('tea', 'hot'), Vole: onTop('salt', 'sea') };
-    expect(played({ before: onTop('milk'), apart }, engine)[1]).toBe(verdict);
-  },
-);
+] as const)('if three add two items each to the top of a list, the verdict for %s is %s', (engine, verdict) => {
+  const onTop = (...items: string[]) =>
+    items.map((item) => ({ do: 'insert', key: 'list', position: 0, item }) as const);
+  const apart = { Dove: onTop('apples', 'red'), Swift: onTop('tea', 'hot'), Vole: onTop('salt', 'sea') };
+  expect(played({ before: onTop('milk'), apart }, engine)[1]).toBe(verdict);
+});

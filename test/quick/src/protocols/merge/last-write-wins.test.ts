@@ -24,7 +24,7 @@ test('LWW-1 of equal times the higher node wins, then the higher incarnation, th
 });
 
 describe.each(BOTH)('$name', ({ make }) => {
-  test('LWW-1, LWW-2 of two who count or type at once only the higher one has', () => {
+  test('LWW-1, of two who count or type at once only the higher one has', () => {
     const mesh = new MergeClass({ make, replicas: 2 });
     for (const action of [plus(1), type(0, 'ab')]) mesh.editAndSync(0, action);
     mesh.pass(1);
@@ -81,7 +81,7 @@ describe.each(BOTH)('$name', ({ make }) => {
 describe('a clock that is 5 s fast', () => {
   const fast = (make: MakeEngine, ms = 5_000) => new MergeClass({ make, replicas: 2, skewMs: [ms] });
 
-  test('LWW-3, LWW-4 erases what is written later by one who has seen its write', () => {
+  test('erases what is written later by one who has seen its write', () => {
     const mesh = fast(byWallClock);
     for (const action of [set('fast'), add('milk')]) mesh.editAndSync(0, action);
     for (const action of [set('later'), remove('milk')]) mesh.editAndSync(1, action);
@@ -91,7 +91,7 @@ describe('a clock that is 5 s fast', () => {
     expect(seen(mesh, 'value')[0]).toBe('when true time has caught up');
   });
 
-  test('LWW-5 does no harm by the hybrid clock to one who has seen its write, unless it is a minute fast', () => {
+  test('does no harm by the hybrid clock to one who has seen its write, unless it is a minute fast', () => {
     for (const [ms, value] of [
       [5_000, 'later'],
       [MAX_AHEAD_MS + 2, 'fast'],
@@ -103,7 +103,7 @@ describe('a clock that is 5 s fast', () => {
     }
   });
 
-  test.each(BOTH)('LWW-5 erases by $name what is written later by one who has not', ({ make }) => {
+  test.each(BOTH)('erases by $name what is written later by one who has not', ({ make }) => {
     const mesh = fast(make);
     mesh.at(0).edit(set('fast'));
     mesh.pass(1_000);
@@ -113,7 +113,7 @@ describe('a clock that is 5 s fast', () => {
   });
 });
 
-test('LWW-5 a stamp that a hybrid clock never shows is refused', () => {
+test('a stamp that a hybrid clock never shows is refused', () => {
   const { edit } = new MergeClass({ make: byHybrid, replicas: 1 }).at(0).edit(set('x'));
   const received = [0, -1, 0.5, MAX_PHYSICAL + 1].map((physical) => {
     const operation = encodeBody({ over: [], at: { physical, logical: 0 } });

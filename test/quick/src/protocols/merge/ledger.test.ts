@@ -54,7 +54,7 @@ const red = edit(OTTER, 5, set('red'));
 const blue = edit(HERON, 7, set('blue'));
 
 describe('what becomes of an edit', () => {
-  test('LEDGER-1 it is visible if all its atoms are on the board once, or nothing of what it took', () => {
+  test('it is visible if all its atoms are on the board once, or nothing of what it took', () => {
     const gone = edit(HERON, 9, erase(0, 1), red);
     const { fates, counts, said } = judged([record(red, 1), record(blue, 1)], atom(red), atom(blue));
     expect(counts).toEqual({ visible: 2, superseded: 0, lost: 0, doubled: 0, resurrected: 0 });
@@ -63,7 +63,7 @@ describe('what becomes of an edit', () => {
     expect(judged([record(red, 1), record(gone, 0, [atom(red)])]).fates).toEqual(['superseded', 'visible']);
   });
 
-  test('LEDGER-2 it is superseded if an atom is gone and somebody took it knowingly', () => {
+  test('it is superseded if an atom is gone and somebody took it knowingly', () => {
     const green = edit(HERON, 9, set('green'), red);
     const { fates, said } = judged([record(red, 1), record(green, 1, [atom(red)])], atom(green));
     expect(fates).toEqual(['superseded', 'visible']);
@@ -83,7 +83,7 @@ describe('what becomes of an edit', () => {
     );
   });
 
-  test('LEDGER-4 it is doubled if an atom is there twice', () => {
+  test('it is doubled if an atom is there twice', () => {
     const { fates, said } = judged([record(red, 1)], atom(red), atom(red));
     expect(fates).toEqual(['doubled']);
     expect(said(red)).toMatchInlineSnapshot(
@@ -91,7 +91,7 @@ describe('what becomes of an edit', () => {
     );
   });
 
-  test('LEDGER-5 who took it knowingly is resurrected if it is there again', () => {
+  test('who took it knowingly is resurrected if it is there again', () => {
     const milk = edit(OTTER, 1, add('milk'));
     const taken = edit(OTTER, 3, remove('milk'), milk);
     const again = edit(HERON, 4, add('milk'), milk);
@@ -103,7 +103,7 @@ describe('what becomes of an edit', () => {
     );
   });
 
-  test('LEDGER-6 the worst counts: lost, doubled, resurrected, superseded, visible', () => {
+  test('the worst counts: lost, doubled, resurrected, superseded, visible', () => {
     const old = edit(LYNX, 1, set('old'));
     const typed = edit(OTTER, 5, type(0, 'abc'), old);
     const taker = edit(HERON, 6, set('x'), typed);
@@ -127,7 +127,7 @@ describe('what becomes of an edit', () => {
 });
 
 describe('what two people did at the same time', () => {
-  test('LEDGER-8 the same value is not lost, and shares the fate of the one that stayed', () => {
+  test('the same value is not lost, and shares the fate of the one that stayed', () => {
     const alsoRed = edit(HERON, 7, set('red'));
     expect(judged([record(red, 1), record(alsoRed, 1)], atom(alsoRed)).fates).toEqual(['visible', 'visible']);
     const green = edit(LYNX, 9, set('green'), red, alsoRed);
@@ -140,12 +140,12 @@ describe('what two people did at the same time', () => {
     );
   });
 
-  test('LEDGER-8 nor is a value that somebody wrote again after it was gone', () => {
+  test('nor is a value that somebody wrote again after it was gone', () => {
     const again = edit(LYNX, 9, set('red'), red, blue);
     expect(judged([record(red, 1), record(blue, 1), record(again, 1, [atom(blue)])], atom(again)).counts.lost).toBe(0);
   });
 
-  test('LEDGER-8 equal increments are two, and so are equal letters on different boards', () => {
+  test('equal increments are two, and so are equal letters on different boards', () => {
     const [one, other] = [edit(OTTER, 1, plus(1)), edit(HERON, 2, plus(1))];
     expect(judged([record(one, 1), record(other, 1)], atom(other)).fates).toEqual(['lost', 'visible']);
     const [typed, same, elsewhere] = [
@@ -161,7 +161,7 @@ describe('what two people did at the same time', () => {
   const moved = edit(OTTER, 2, move(0, 1), song);
   const before = [record(song, 1), record(moved, 1, [atom(song)])];
 
-  test('LEDGER-9 an item that both moved is doubled if it shows in both places', () => {
+  test('an item that both moved is doubled if it shows in both places', () => {
     const again = edit(OTTER, 3, move(1, 2), moved);
     const other = edit(HERON, 4, move(0, 3), song);
     const records = [...before, record(again, 1, [atom(moved)]), record(other, 1, [atom(song)])];
@@ -170,7 +170,7 @@ describe('what two people did at the same time', () => {
     expect(ledgerOf('lww', records, [{ atoms, hidden: [atom(again)] }]).counts.doubled).toBe(0);
   });
 
-  test('LEDGER-10 a removal is undone if a move keeps its item on the board', () => {
+  test('a removal is undone if a move keeps its item on the board', () => {
     const dropped = edit(HERON, 3, drop(0), song);
     expect(judged([...before, record(dropped, 0, [atom(song)])], atom(moved)).entryOf(dropped)).toMatchObject({
       fate: 'resurrected',

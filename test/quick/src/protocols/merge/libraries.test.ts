@@ -161,7 +161,7 @@ describe('Automerge', () => {
     expect(atoms(mesh.at(0).engine, 'set')).toEqual(['1.1#0']);
   });
 
-  test('AUTOMERGE-7 a forged change among others of one message is dropped, and the rest count', () => {
+  test('a forged change among others of one message is dropped, and the rest count', () => {
     const mesh = new MergeClass({ make: onAutomerge, replicas: 3 });
     mesh.editAndSync(0, type(0, 'ab'));
     // The same author in a second document, which numbers its changes in the same way.
@@ -174,7 +174,7 @@ describe('Automerge', () => {
     expect(atoms(engine, 'text')).toEqual(['0.1#0', '1.1#0', '1.1#1', '1.1#2', '0.1#1', '0.2#0']);
   });
 
-  test('AUTOMERGE-8 it takes no more fields from an author who has too many, but still takes others’ edits', () => {
+  test('it takes no more fields from an author who has too many, but still takes others’ edits', () => {
     const mesh = two(onAutomerge);
     const keys = Array.from({ length: MAX_FIELDS_PER_REPLICA + 1 }, (_, nth) => `f${nth}`);
     for (const key of [...keys, 'f0']) mesh.editAndSync(0, { ...plus(1), key });
@@ -184,7 +184,7 @@ describe('Automerge', () => {
     expect(other).toEqual(own);
   });
 
-  test('AUTOMERGE-8 it refuses a field too many from a replica that ignores the limit', () => {
+  test('it refuses a field too many from a replica that ignores the limit', () => {
     const { engine } = newcomer(onAutomerge);
     // Each field comes from another document of the same author, so only the receiver can count them.
     const taken = Array.from({ length: MAX_FIELDS_PER_REPLICA + 1 }, (_, nth) => {
@@ -197,7 +197,7 @@ describe('Automerge', () => {
     expect(taken.slice(-2)).toEqual([1, 0]);
   });
 
-  test('AUTOMERGE-9 a small change that unpacks to many operations is refused, unless its edit erases as many', () => {
+  test('a small change that unpacks to many operations is refused, unless its edit erases as many', () => {
     const mesh = two(onAutomerge);
     mesh.editAndSync(0, type(0, 'x'.repeat(1_000)));
     const { edit, operation } = mesh.at(0).edit(erase(0, 1_000));

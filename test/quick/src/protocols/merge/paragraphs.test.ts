@@ -19,12 +19,12 @@ function merged(earlier: BoardAction, later: BoardAction): unknown {
 }
 
 test.each([
-  ['PARAGRAPH-1 edits of two paragraphs both stay', type(3, '!'), type(4, '?'), 'one!\n?two\nthree'],
-  ['PARAGRAPH-1 of two edits of one paragraph, the later stays', type(4, '!'), type(7, '?'), 'one\ntwo?\nthree'],
-  ['PARAGRAPH-1 erasing a whole paragraph leaves its neighbour alone', type(0, '!'), erase(3, 4), '!one\nthree'],
-  ['PARAGRAPH-1 a later edit brings an erased paragraph back', erase(3, 4), type(7, '?'), 'one\ntwo?\nthree'],
+  ['edits of two paragraphs both stay', type(3, '!'), type(4, '?'), 'one!\n?two\nthree'],
+  ['of two edits of one paragraph, the later stays', type(4, '!'), type(7, '?'), 'one\ntwo?\nthree'],
+  ['erasing a whole paragraph leaves its neighbour alone', type(0, '!'), erase(3, 4), '!one\nthree'],
+  ['a later edit brings an erased paragraph back', erase(3, 4), type(7, '?'), 'one\ntwo?\nthree'],
   ['two new paragraphs at one place both stay', type(3, '\na'), type(3, '\nb'), 'one\na\nb\ntwo\nthree'],
-  ['PARAGRAPH-3 the half of a paragraph that was cut is doubled', type(5, '\n'), type(4, '?'), 'one\n?two\nwo\nthree'],
+  ['the half of a paragraph that was cut is doubled', type(5, '\n'), type(4, '?'), 'one\n?two\nwo\nthree'],
 ])('%s', (_, earlier, later, text) => {
   expect(merged(earlier, later)).toBe(text);
 });

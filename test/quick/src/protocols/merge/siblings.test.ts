@@ -19,7 +19,7 @@ import {
 /** Clocks don't matter here, so the first one is wrong. */
 const newClass = (replicas = 2) => new MergeClass({ make: () => new Siblings(), replicas, skewMs: [90_000] });
 
-test('SIBLING-2 concurrent values stay beside each other, until one who has read both writes one', () => {
+test('concurrent values stay beside each other, until one who has read both writes one', () => {
   const mesh = newClass(3);
   mesh.editAndSync(2, set('known to both'));
   for (const who of [0, 1]) mesh.at(who).edit(set('ba'[who]!));
@@ -53,7 +53,7 @@ test('SIBLING-6 no increment is lost, and none counts twice', () => {
   expect(seen(mesh, 'counter')).toEqual([1_111, 1_111]);
 });
 
-test('SIBLING-4 what one took out of the cart is back, if another was shopping meanwhile', () => {
+test('what one took out of the cart is back, if another was shopping meanwhile', () => {
   const mesh = newClass();
   mesh.editAndSync(0, add('milk'));
   mesh.at(0).edit(add('eggs'));
@@ -65,7 +65,7 @@ test('SIBLING-4 what one took out of the cart is back, if another was shopping m
   expect(seen(mesh, 'set')[0]).toEqual(['eggs']);
 });
 
-test('SIBLING-4 what one dropped from a list is back, and what one moved is there twice', () => {
+test('what one dropped from a list is back, and what one moved is there twice', () => {
   const mesh = newClass();
   for (const item of ['a', 'b', 'c']) mesh.editAndSync(0, insert(9, item));
   for (const action of [drop(0), move(1, 0)]) mesh.at(0).edit(action);
@@ -78,7 +78,7 @@ test('SIBLING-4 what one dropped from a list is back, and what one moved is ther
   expect(seen(mesh, 'list')[0]).toEqual(['c', 'b', 'a', 'c', 'd']);
 });
 
-test('SIBLING-5 texts are read one after the other, and what they share is there twice, up to a length', () => {
+test('texts are read one after the other, and what they share is there twice, up to a length', () => {
   const mesh = newClass();
   mesh.editAndSync(0, type(0, 'ab'));
   mesh.at(0).edit(type(2, '!'));

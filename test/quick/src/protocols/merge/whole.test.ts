@@ -26,7 +26,7 @@ test('a moved item is put in at its place in what is left, and is a new piece', 
   expect(after(list, move(3, 0))).toBe(list);
 });
 
-test('WHOLE-2 what would go beyond the longest text is cut', () => {
+test('what would go beyond the longest text is cut', () => {
   const nearlyFull = new Array<Pieces[number]>(MAX_POSITION - 2).fill(list[0]!);
   const full = after(nearlyFull, type(1, '1234'));
   expect(full.slice(0, 4).map(({ content }) => content)).toEqual(['a', '1', '2', 'a']);
@@ -58,7 +58,7 @@ test('a version that is no longer kept is made again, however long its past is',
   expect([count(1_999), count(3), count(0), count(1_500)]).toEqual([2_000, 4, 1, 1_501]);
 });
 
-test('WHOLE-3 writes over old versions don’t each cost the whole history', () => {
+test('writes over old versions don’t each cost the whole history', () => {
   const { versions, ids, write } = newHistory();
   write();
   for (let n = 1; n < 1_000; n++) write(ids[n - 1]!);
@@ -77,7 +77,7 @@ test.for([
   { what: 'two versions in last write wins', make: lww, action: insert(0, 'x'), maxCount: 1 },
   { what: 'any version of a set in last write wins', make: lww, action: add('x'), maxCount: 0 },
   { what: 'two siblings by one replica', make: () => new Siblings(), action: insert(0, 'x'), maxCount: 1 },
-])('WHOLE-3 a write can’t name $what', ({ make, action, maxCount }) => {
+])('a write can’t name $what', ({ make, action, maxCount }) => {
   const mesh = new MergeClass({ make, replicas: 2 });
   for (let n = 0; n < 2; n++) mesh.editAndSync(0, action);
   const ids = mesh.at(0).known.map(({ edit }) => editIdOf(edit));

@@ -117,7 +117,7 @@ test('state machines agree after the same entries', () => {
   );
 });
 
-test('INV-7 a contradiction has its witnesses, whatever the order in which several nodes are heard', () => {
+test('a contradiction has its witnesses, whatever the order in which several nodes are heard', () => {
   const events = eventsOf([logs(A, 1, 1, 1, 11), commits(A, 1, 1, 11), logs(B, 1, 1, 2, 12), commits(B, 1, 2, 12)]);
   const [, first, , second] = events;
   const rule = 'the committed stays';
@@ -126,7 +126,7 @@ test('INV-7 a contradiction has its witnesses, whatever the order in which sever
   expect(foundIn(turned)).toMatchObject([{ rule, events: [second, first] }]);
 });
 
-test('INV-7 what is heard late is no step back, and what is no such annotation is passed over', () => {
+test('what is heard late is no step back, and what is no such annotation is passed over', () => {
   const [early, ...rest] = eventsOf([follows(A, 4), follows(A, 5), follows(A, 6, 2)]);
   expect(foundIn([early!, ...rest, early!])).toEqual([]);
   for (const detail of [{ configuration: 7 }, { term: '4' }, { role: null }, { diskIncarnation: 'x' }])
@@ -134,7 +134,7 @@ test('INV-7 what is heard late is no step back, and what is no such annotation i
   expect(wrong(leads(A, 4), [B, 'toString', { role: 'leader', term: 4 }])).toEqual([]);
 });
 
-test('INV-7 memory has an end: the oldest statements and groups are forgotten', () => {
+test('memory has an end: the oldest statements and groups are forgotten', () => {
   const applied = Array.from({ length: 11 }, (_, i) => applies(A, i + 1, 1));
   const differs = (index: number) =>
     foundIn(eventsOf([...applied, applies(B, index, 2)]), new RaftInvariants(10)).length;

@@ -10,7 +10,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 
 const NODES = 32;
 
-test('CONFIG-8 in a large class everybody reaches the store, though few are linked to its leader', () => {
+test('in a large class everybody reaches the store, though few are linked to its leader', () => {
   const cluster = new Cluster<ConsensusProtocols>({
     nodes: NODES,
     seed: 1,

@@ -137,7 +137,7 @@ describe('CONFIG-11 what is saved has been checked', () => {
   });
 });
 
-describe('CONFIG-12 after a removal, a class that can’t elect anybody founds a new configuration', () => {
+describe('after a removal, a class that can’t elect anybody founds a new configuration', () => {
   const onlyLiar = (cluster: StoreCluster) => [memberName(idOf(cluster, LIAR), 1)];
 
   test.each<[string, (cluster: StoreCluster) => void]>([

@@ -36,7 +36,7 @@ const SEEDS = Array.from({ length: tries(3, 10) }, (_, seed) => seed + 1);
 /** Longer than a silent member stays. */
 const SETTLED_MS: Milliseconds = 8_000;
 
-describe('CONFIG-1 the last entry of a log names the next configuration', () => {
+describe('the last entry of a log names the next configuration', () => {
   test('which goes on with the same state, if the log is long', () => {
     const cluster = storeCluster({ nodes: 3 });
     const { epoch } = at(cluster, 0).elections.configuration!;
@@ -93,7 +93,7 @@ test('CONFIG-2 whoever wanted to lead, and did, founds no configuration of its o
   expect(outcomeOf(cluster, alone)).not.toEqual(DONE);
 });
 
-describe('CONFIG-3 everybody is a member, in an odd number', () => {
+describe('everybody is a member, in an odd number', () => {
   test.each([
     [1, 1],
     [2, 2],
@@ -112,7 +112,7 @@ describe('CONFIG-3 everybody is a member, in an odd number', () => {
   });
 });
 
-describe('CONFIG-4 whoever is gone leaves the configuration', () => {
+describe('whoever is gone leaves the configuration', () => {
   test('so five leaders can close their tabs, one after another', () => {
     const cluster = storeCluster({ nodes: 10 });
     for (const index of [5, 6, 7, 8, 9]) cluster.members[index]!.crash();
@@ -207,7 +207,7 @@ describe('CONFIG-5 a node follows its own configuration', () => {
   });
 });
 
-test('CONFIG-6 the first call founds a configuration, though all begin at once', () => {
+test('the first call founds a configuration, though all begin at once', () => {
   const cluster = storeCluster({ founded: false });
   cluster.time.runFor(100);
   const puts = indexesOf(cluster).map((index) => startPut(cluster, index, `k${index}`, index));

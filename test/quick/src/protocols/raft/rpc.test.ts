@@ -38,7 +38,7 @@ function rpcNode(id: NodeId) {
   return { rpc, sent, heard };
 }
 
-test('CONFIG-8 a member passes on what was said, word for word, once, and to the right node', () => {
+test('a member passes on what was said, word for word, once, and to the right node', () => {
   const [asks, here, elsewhere] = [far, self, other].map(rpcNode) as [Node, Node, Node];
   for (let i = 0; i < 3; i++) asks.rpc.ask(self, WHO, () => {});
   const [first, second, third] = asks.sent as [RelayMessage, RelayMessage, RelayMessage];
@@ -65,7 +65,7 @@ test('CONFIG-8 a member passes on what was said, word for word, once, and to the
   expect(elsewhere.heard).toEqual([]);
 });
 
-test('CONFIG-8 an answer that is passed on must come from whoever was asked, and only counts once', () => {
+test('an answer that is passed on must come from whoever was asked, and only counts once', () => {
   const [asks, answers, liar] = [far, self, other].map(rpcNode) as [Node, Node, Node];
   const leaders: (NodeId | null)[] = [];
   asks.rpc.ask(self, WHO, ({ leader }) => leaders.push(leader));

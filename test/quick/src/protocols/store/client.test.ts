@@ -17,7 +17,7 @@ import {
 const DONE = { ok: true };
 const found = (value: Json) => ({ ok: true, value });
 
-test('KV-1, KV-2 any node may write, and all read what was put; null deletes', () => {
+test('any node may write, and all read what was put; null deletes', () => {
   const cluster = storeCluster();
   const value = { a: 1, b: [2] };
   const ends = startPut(cluster, 3, 'x/y', value);
@@ -30,7 +30,7 @@ test('KV-1, KV-2 any node may write, and all read what was put; null deletes', (
   expect(get(cluster, 2, 'x/y')).toEqual(found(null));
 });
 
-describe('KV-9 every call ends once', () => {
+describe('every call ends once', () => {
   test('after five seconds at the latest, if nobody leads', () => {
     const cluster = storeCluster();
     split(cluster, [1]);
@@ -91,7 +91,7 @@ test('KV-16 a leader tells its own user of nothing that its disk hasn’t got ye
   expect(get(cluster, 0, 'x')).toEqual(found(1));
 });
 
-test('KV-17 what is no key or no value is refused at once, after the call', () => {
+test('what is no key or no value is refused at once, after the call', () => {
   const cluster = storeCluster();
   const keys = ['', 'k'.repeat(129), '\ud800', 7 as unknown as string];
   const circle: unknown[] = [];

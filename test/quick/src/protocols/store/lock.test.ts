@@ -88,7 +88,7 @@ describe('who holds the lock', () => {
     expect(refused).toEqual(Array(4).fill({ ok: false, reason: 'held', why }));
   });
 
-  test('LOCK-3 a lock that is renewed stays with its holder', () => {
+  test('a lock that is renewed stays with its holder', () => {
     const cluster = lockCluster();
     hold(cluster, 1, lease);
     const ends = acquire(cluster, 2, { waitMs: 10 * LEASE_MS });
@@ -98,7 +98,7 @@ describe('who holds the lock', () => {
     expect(ends).toMatchObject([{ reason: 'held' }]);
   });
 
-  test('LOCK-3 one that nobody renews is taken over, but only when its lease is surely over', () => {
+  test('one that nobody renews is taken over, but only when its lease is surely over', () => {
     const cluster = lockCluster();
     hold(cluster, 1, lease);
     cluster.members[1]!.crash();
@@ -112,7 +112,7 @@ describe('who holds the lock', () => {
   test.each([
     ['the holder’s is slow and the other’s fast', -50_000],
     ['the holder’s is fast and the other’s slow', 50_000],
-  ])('LOCK-3 two clocks are wrong by 5%%, %s: never do two nodes hold the lock', (_, ppm) => {
+  ])('two clocks are wrong by 5%%, %s: never do two nodes hold the lock', (_, ppm) => {
     const cluster = lockCluster();
     const long = { leaseMs: 4 * LEASE_MS, waitMs: 15_000 };
     cluster.members[1]!.drift(ppm);
@@ -182,7 +182,7 @@ describe('who holds the lock', () => {
     expect([released, ends]).toEqual([[{ ok: true }], [{ ok: true, token: 2 }]]);
   });
 
-  test('LOCK-10 what a node held before it crashed it gets back at once, with a new token', () => {
+  test('what a node held before it crashed it gets back at once, with a new token', () => {
     const cluster = lockCluster();
     hold(cluster, 1, { leaseMs: 60_000 });
     reload(cluster, 1);
@@ -190,7 +190,7 @@ describe('who holds the lock', () => {
     expect(hold(cluster, 1)).toBe(2);
   });
 
-  test('LOCK-11 a node that was declared dead loses its locks, waits for none and writes nothing', () => {
+  test('a node that was declared dead loses its locks, waits for none and writes nothing', () => {
     const cluster = lockCluster();
     hold(cluster, 1);
     const waiting = acquire(cluster, 1, {}, 'window');

@@ -67,7 +67,7 @@ test('PLACE-2 a number is higher than any before, also of what is gone', () => {
   expect(next(3)).toEqual(done('/queue/n-0000000002'));
 });
 
-describe('PLACE-3 what is ephemeral ends', () => {
+describe('what is ephemeral ends', () => {
   test('with a node that is silent for three seconds, and not before', () => {
     const cluster = storeCluster();
     const owner = (leaderOf(cluster)! + 1) % 5;
@@ -109,7 +109,7 @@ test('PLACE-4 whoever watches a place hears of its next change, once, whoever le
   expect(late.count).toBe(1);
 });
 
-test('KV-6 what has no room is refused and changes nothing, until something is deleted or made shorter', () => {
+test('what has no room is refused and changes nothing, until something is deleted or made shorter', () => {
   const { tree, put } = written();
   for (let i = 1; i < MAX_TREE_ENTRIES; i++) put(`/kv/${i}`, 0);
   const { digest } = tree;

@@ -148,7 +148,7 @@ describe('offset and error', () => {
 });
 
 describe('the exercise: measure the drift', () => {
-  test('SYNC-4 each tab sees the others’ drift in ppm and in ms a day', () => {
+  test('each tab sees the others’ drift in ppm and in ms a day', () => {
     const { time, members, view } = syncing(4, wifi('drift'));
     const ppm = [0, 37, -80, 12];
     members.forEach(({ wallClock, monotonic }, i) => {
@@ -172,7 +172,7 @@ describe('the exercise: measure the drift', () => {
 });
 
 describe('jumps', () => {
-  test('SYNC-5 a peer’s jump is recorded, and the offset is right again with its next answer', () => {
+  test('a peer’s jump is recorded, and the offset is right again with its next answer', () => {
     const network = { delay: 5 };
     const { time, members, view, truth, annotations } = syncing(2, () => network.delay);
     time.runFor(20 * PERIOD_MS);

@@ -27,7 +27,7 @@ function classOf(seats: readonly Seat[], cuts: readonly Wire[] = []) {
   return { links, partitions: partitionsOf({ seats, links }) };
 }
 
-test('LIVE-1 the grid grows, and no seat changes its place', () => {
+test('the grid grows, and no seat changes its place', () => {
   expect(rowsOf(9)).toEqual([
     [0, 1, 4],
     [2, 3, 5],
@@ -63,7 +63,7 @@ test('LIVE-3 sleepers and leavers never partition the class, and no bridge passe
   });
 });
 
-test('LIVE-4 newcomers don’t lead round a wall', () => {
+test('newcomers don’t lead round a wall', () => {
   for (const firstCount of [4, 9, 12, 17, 28]) {
     let cuts = middleWall(firstCount);
     for (let count = firstCount; count < 60; count++) {

@@ -9,19 +9,16 @@ import { testNodeId } from '../../../../support/node-ids.ts';
 
 const [ada, ben] = [testNodeId(1), testNodeId(2)];
 
-test.each(['the', '1', 'ring'])(
-  'HIDE-6 hiding a student called ‘%s’ changes no other word, even after a rename',
-  (name) => {
-    const cast = [{ id: ada, name }];
-    const round = { cast, endings: [{ names: [ada], result: name }] };
+test.each(['the', '1', 'ring'])('hiding a student called ‘%s’ changes no other word, even after a rename', (name) => {
+  const cast = [{ id: ada, name }];
+  const round = { cast, endings: [{ names: [ada], result: name }] };
 
-    const shown = withShownNames(hideAuthor(ada, 'Otter')(NOTHING_HIDDEN), round);
+  const shown = withShownNames(hideAuthor(ada, 'Otter')(NOTHING_HIDDEN), round);
 
-    const sentence = expect.stringMatching(/^Student \d{3} sold the 1 ring\.$/);
-    expect(shown.endings).toEqual([{ names: [shown.cast[0]!.name], result: name }]);
-    expect(textOf(say`${who(ada)} sold the ${1} ring.`, (id) => nameIn(shown.cast, id))).toEqual(sentence);
-  },
-);
+  const sentence = expect.stringMatching(/^Student \d{3} sold the 1 ring\.$/);
+  expect(shown.endings).toEqual([{ names: [shown.cast[0]!.name], result: name }]);
+  expect(textOf(say`${who(ada)} sold the ${1} ring.`, (id) => nameIn(shown.cast, id))).toEqual(sentence);
+});
 
 const world = (arrow: Partial<Arrow> = {}, sender: Partial<Actor> = {}): Panel => ({
   picture: {

@@ -9,7 +9,7 @@ import { anyHistory, KEY_VALUE, parsed, REGISTER, type CellOperation } from './h
 const OPEN = { outcome: 'unknown', returnedAt: Infinity } as const;
 
 describe('what is read', () => {
-  test('HISTORY-1 columns of a Jepsen log: a read has what it returned, a timeout stays open', () => {
+  test('columns of a Jepsen log: a read has what it returned, a timeout stays open', () => {
     const text = [
       'INFO  jepsen.util - 0\t:invoke\t:read\tnil',
       'INFO  jepsen.util - 3   :invoke :cas    [1 2]',
@@ -25,7 +25,7 @@ describe('what is read', () => {
     ]);
   });
 
-  test('HISTORY-1 maps, in any order, with more in them than is needed', () => {
+  test('maps, in any order, with more in them than is needed', () => {
     const text = String.raw`
       ; a comment
       {:index 0, :f :append, :type :invoke, :process "fox", :key "a", :value "say \"hi\"\n\u00e9"}
@@ -39,7 +39,7 @@ describe('what is read', () => {
     ]);
   });
 
-  test('HISTORY-1 what a store was asked is a history of registers, too, each by its key', () => {
+  test('what a store was asked is a history of registers, too, each by its key', () => {
     const put = { ...writes('k', '1', 1), outcome: 'ok', returnedAt: 2 } as const;
     const isFine = (key: string) => {
       const read = { ...put, process: 'r', action: { kind: 'read', key, value: '' }, calledAt: 5 } as const;
@@ -49,7 +49,7 @@ describe('what is read', () => {
     expect([isFine('other'), isFine('k')]).toEqual([true, false]);
   });
 
-  test('HISTORY-2 a compare-and-set that failed is kept only if it saw another value', () => {
+  test('a compare-and-set that failed is kept only if it saw another value', () => {
     const failed = ['1 :invoke :cas [1 2]', '1 :fail :cas [1 2]'];
     const refused = ['1 :invoke :cas [1 2]', '1 :fail :cas :timed-out'];
     const silent = ['1 :invoke :read nil', '1 :fail :read :timed-out'];
@@ -66,7 +66,7 @@ describe('what is read', () => {
     ['a :cas without two values', ['0 :invoke :cas 1'], 1, '[from to]'],
     ['an open map', ['{:process 0'], 1, 'The line ends'],
     ['brackets that never end', ['['.repeat(99_999)], 1, '16 deep'],
-  ])('HISTORY-3 %s: the line is named, and what is wrong with it', (_, lines, line, problem) => {
+  ])('%s: the line is named, and what is wrong with it', (_, lines, line, problem) => {
     const refusal = { ok: false, line, problem: expect.stringContaining(problem) as string };
     expect(REGISTER.parse(lines.join('\n'))).toEqual(refusal);
   });

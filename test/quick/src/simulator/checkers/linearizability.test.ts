@@ -30,7 +30,7 @@ describe.each(SERVICES)('of any history of %s', (_name, service) => {
     expect(Math.min(verdicts.yes, verdicts.no)).toBeGreaterThan(50);
   });
 
-  test('LIN-6 the witness ends the shortest prefix that is not, with an order of the rest', async () => {
+  test('the witness ends the shortest prefix that is not, with an order of the rest', async () => {
     await fc.assert(
       fc.property(anyHistory(service, FEW), (history) => {
         const result = checkLinearizability(history, service.model);
@@ -79,7 +79,7 @@ describe('by hand', () => {
     expect(isFine(lost, read('1', 10), again, read('1', 30))).toBe(false);
   });
 
-  test('LIN-3 a read that begins after a write has returned sees it; at one instant neither is first', () => {
+  test('a read that begins after a write has returned sees it; at one instant neither is first', () => {
     expect(isFine(operation(write('1'), 0, 1), read(null, 2))).toBe(false);
     expect(isFine(operation(write('1'), 0, 2), read(null, 2))).toBe(true);
   });
@@ -103,7 +103,7 @@ describe('by hand', () => {
 describe('work', () => {
   const MEGABYTE = 1024 * 1024;
 
-  test('LIN-8 what outgrows the memory is undecided, unless a break was found elsewhere', () => {
+  test('what outgrows the memory is undecided, unless a break was found elsewhere', () => {
     // Too many concurrent appends to try all their orders, and the read fits none.
     const crowd = Array.from({ length: 24 }, (_, i) =>
       operation({ key: '', kind: 'append', value: `${i}` }, i, 100 + i),

@@ -13,7 +13,7 @@ const FOUND_MS = 1_000;
 
 const findingIn = (code: string, step: number) => checkStep(CRDT_STEPS[step - 1]!, checkOptionsOf(code)).finding;
 
-describe('CRDT-PROJECT-1 a wrong solution is found within a second, with a shortest counterexample and its law', () => {
+describe('a wrong solution is found within a second, with a shortest counterexample and its law', () => {
   test.each(Object.entries(WRONG))('%s', (_name, { code, step, events, law }) => {
     const began = process.cpuUsage();
     const finding = findingIn(code, step);
@@ -22,20 +22,20 @@ describe('CRDT-PROJECT-1 a wrong solution is found within a second, with a short
   });
 });
 
-test.each(Object.entries(RIGHT))('CRDT-PROJECT-2 %s passes', (_name, [step, code]) => {
+test.each(Object.entries(RIGHT))('%s passes', (_name, [step, code]) => {
   expect(findingIn(code, step)).toBeNull();
 });
 
 /** Where the stack overflows, and so which line is named, differs from run to run. */
 const { 'recurses for ever': RECURSES, ...OTHERS_UNFIT } = UNFIT;
 
-test.each(Object.entries(OTHERS_UNFIT))('CRDT-PROJECT-3 a counter that %s is told so', (_name, code) => {
+test.each(Object.entries(OTHERS_UNFIT))('a counter that %s is told so', (_name, code) => {
   const finding = findingIn(code, 1);
   expect(finding).toMatchObject({ law: null });
   expect(finding!.says).toMatchSnapshot();
 });
 
-test('CRDT-PROJECT-3 a counter that recurses for ever is told the function, and the engine’s error', () => {
+test('a counter that recurses for ever is told the function, and the engine’s error', () => {
   expect(findingIn(RECURSES!, 1)).toMatchObject({ law: null, says: expect.stringMatching(/merge.*stack/) });
 });
 

@@ -56,7 +56,7 @@ describe('Build Raft', () => {
     );
   });
 
-  test('STEER-5 a receiver crashes when the message has arrived, and not before', () => {
+  test('a receiver crashes when the message has arrived, and not before', () => {
     const raft = compileRaft(MODEL);
     const { number, to, arrivesAt } = playRaftRun(RAFT_STEPS[0]!, raft, 1).group.messages.find(
       (one) => one.arrivesAt !== null,
@@ -78,7 +78,7 @@ describe('Build Raft', () => {
     expect(seeds.map((seed) => passesAlso(playRaftRun(three, raft, seed), four))).toEqual(played);
   });
 
-  test('RAFT-PROJECT-4 the very first run finds a Raft that does nothing, whatever the secret', () => {
+  test('the very first run finds a Raft that does nothing, whatever the secret', () => {
     const [empty, onlyElects] = [() => ({}), compileRaft(ONLY_ELECTS)];
     for (let secret = 0; secret < 20; secret++) {
       const first = { secret: `${secret}`, seeds: [0] };

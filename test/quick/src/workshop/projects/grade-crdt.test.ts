@@ -32,7 +32,7 @@ test.each([
   'reads the clock',
   'rolls dice',
   'returns a Map',
-])('CRDT-PROJECT-3 in the grader, too, a counter that %s is told so', async (name) => {
+])('in the grader, too, a counter that %s is told so', async (name) => {
   const code = UNFIT[name]!;
   expect((await graded(code, 1)).finding!.says).toMatchSnapshot();
 });
@@ -46,6 +46,6 @@ test.each([
   ['a Raft that exports a helper', 'anna.ts', `${MODEL} export const set = () => {};`, 'build-raft'],
   ['a comment', 'anna.ts', '// export const counter = {}', null],
   ['an empty crdt.ts', 'crdt.ts', '', 'build-crdt'],
-])('GRADER-8 the project of %s', (_what, name, text, project) => {
+])('the project of %s', (_what, name, text, project) => {
   expect(projectOf(name, text)).toBe(project);
 });

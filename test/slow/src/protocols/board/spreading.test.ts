@@ -86,7 +86,7 @@ function allWrite(cluster: BoardCluster): void {
 
 const editCounts = ({ members }: BoardCluster) => members.map(({ protocols }) => protocols.records.length);
 
-describe('BOARD-22 an edit reaches each node about once', () => {
+describe('an edit reaches each node about once', () => {
   test('in a full mesh, also after a pause', () => {
     const cluster = settled(12);
     allWrite(cluster);
@@ -217,7 +217,7 @@ test('BOARD-23 no edit is lost while a node prunes, grafts and restarts every tr
   expect(editCounts(cluster).toSpliced(1, 1)).toEqual(Array(27).fill(2 * 28));
 });
 
-test('BOARD-30 boards that agree only exchange checksums', () => {
+test('boards that agree only exchange checksums', () => {
   const cluster = settled(5);
   allWrite(cluster);
   cluster.time.runFor(3_000);
@@ -227,7 +227,7 @@ test('BOARD-30 boards that agree only exchange checksums', () => {
   expect([...types]).toEqual(['checksum']);
 });
 
-test.each(['quiet', 'busy'])('BOARD-30 a repair goes on along a %s line, without waiting for syncs', (mood) => {
+test.each(['quiet', 'busy'])('a repair goes on along a %s line, without waiting for syncs', (mood) => {
   const cluster = settled(8, false);
   for (const index of indexesOf(cluster).slice(2)) link(cluster, [index - 1, index]);
   write(cluster, 0, add('a'));
@@ -242,7 +242,7 @@ test.each(['quiet', 'busy'])('BOARD-30 a repair goes on along a %s line, without
 test.each([
   { where: 'a full mesh', classOf: () => settled(8), authorCount: 2, repaired: 6 },
   { where: 'a grid', classOf: () => grid(7), authorCount: 49, repaired: 39 },
-])('BOARD-30 while $authorCount write in $where, a repair isn’t announced', ({ classOf, authorCount, repaired }) => {
+])('while $authorCount write in $where, a repair isn’t announced', ({ classOf, authorCount, repaired }) => {
   const cluster = classOf();
   const lateAuthor = 0;
   // One node misses the push of one author.
@@ -282,7 +282,7 @@ test('TREE-10 prunes and grafts for invented authors cost no copies', () => {
   }
 });
 
-describe('TREE-11 a relay that overtakes the author can’t start a flood', () => {
+describe('a relay that overtakes the author can’t start a flood', () => {
   /** The second node brings the first one's next edit to the third, with these claims. */
   function copiesOfRelayedEdit(pauseMs: number, claims: Partial<PushedBatch>): number {
     const cluster = settled(8);

@@ -59,7 +59,7 @@ describe('coming', () => {
 });
 
 describe('going', () => {
-  test('MEMBER-4 whoever leaves is gone to all at once and says nothing more, until a link opens', () => {
+  test('whoever leaves is gone to all at once and says nothing more, until a link opens', () => {
     const cluster = settledCluster(4, line(4));
     at(cluster, 3).leave();
     const sent = recordSends(cluster);
@@ -118,7 +118,7 @@ describe('views meet', () => {
     for (const of of all) expect(new Set(statesOf(cluster, of))).toEqual(new Set([of === 5 ? 'dead' : 'alive']));
   });
 
-  test('MEMBER-10, 12 the dead stay dead to all, and to who comes late, however long ago it was', () => {
+  test('MEMBER-10 the dead stay dead to all, and to who comes late, however long ago it was', () => {
     const cluster = settledCluster(4);
     cluster.members[3]!.crash();
     for (const other of [0, 1, 2]) cluster.unlink(3, other);
@@ -140,7 +140,7 @@ describe('views meet', () => {
     runUntil(cluster, () => stateOf(cluster, 0, 3) === 'dead', MAX_SUSPICION_MS + 1_000);
   });
 
-  test('MEMBER-14 a quiet class exchanges no rosters, and a roll call ends without a false suspicion', () => {
+  test('a quiet class exchanges no rosters, and a roll call ends without a false suspicion', () => {
     const cluster = settledCluster(6, line(6));
     const sent = recordSends(cluster);
     const rostersWithin = (ms: number) => {
@@ -171,7 +171,7 @@ describe('views meet', () => {
   });
 });
 
-test('MEMBER-13 every verdict is told to listeners and in the trace, with who said so and why', () => {
+test('every verdict is told to listeners and in the trace, with who said so and why', () => {
   const cluster = settledCluster(3);
   const heard: unknown[] = [];
   const { protocols } = cluster.members[0]!;

@@ -66,7 +66,7 @@ describe('OVERLAY-1 a small class is a full mesh', () => {
   });
 });
 
-test.each([2, 5, 8])('OVERLAY-2 with %i neighbours each, all are one mesh, which stays as it is', (view) => {
+test.each([2, 5, 8])('with %i neighbours each, all are one mesh, which stays as it is', (view) => {
   const cluster = settled({ nodes: 30, ...partial(view) });
   expect(partCountOf(cluster)).toBe(1);
   expect(Math.max(...degreesOf(cluster))).toBe(2 * Math.ceil(view / 2));
@@ -96,7 +96,7 @@ test('slow devices come into the mesh all the same', () => {
   expect(partCountOf(cluster)).toBe(1);
 });
 
-test.each(seeds(tries(1, 20)))('OVERLAY-5 however views change, the mesh never splits, seed %i', (seed) => {
+test.each(seeds(tries(1, 20)))('however views change, the mesh never splits, seed %i', (seed) => {
   const random = new Random(seed);
   const cluster = settled({ nodes: 12, seed });
   for (let move = 0; move < 10; move++) {
@@ -106,7 +106,7 @@ test.each(seeds(tries(1, 20)))('OVERLAY-5 however views change, the mesh never s
   }
 });
 
-test('OVERLAY-6 two halves that have declared each other dead are one mesh within 10 s of being reachable', () => {
+test('two halves that have declared each other dead are one mesh within 10 s of being reachable', () => {
   const cluster = settled({ nodes: 16 });
   split(cluster, [0, 2, 4, 6, 8, 10, 12, 14]);
   cluster.time.runFor(2 * SETTLED_MS);
@@ -116,15 +116,12 @@ test('OVERLAY-6 two halves that have declared each other dead are one mesh withi
   runUntil(cluster, () => partCountOf(cluster) === 1, 10_000);
 });
 
-test.each(seeds(tries(1, 20)))(
-  'OVERLAY-7 a third dies at once: the others are one mesh within 10 s, seed %i',
-  (seed) => {
-    const cluster = settled({ nodes: 24, seed, ...partial(6) });
-    const killed = shuffled([...graphOf(cluster).keys()], new Random(seed).next).slice(0, 8);
-    for (const index of killed) cluster.members[index]!.crash();
-    runUntil(cluster, () => partCountOf(cluster) === 1, 10_000);
-    cluster.time.runFor(2 * SETTLED_MS);
-    expect(partCountOf(cluster)).toBe(1);
-    expect(Math.max(...degreesOf(cluster))).toBe(6);
-  },
-);
+test.each(seeds(tries(1, 20)))('a third dies at once: the others are one mesh within 10 s, seed %i', (seed) => {
+  const cluster = settled({ nodes: 24, seed, ...partial(6) });
+  const killed = shuffled([...graphOf(cluster).keys()], new Random(seed).next).slice(0, 8);
+  for (const index of killed) cluster.members[index]!.crash();
+  runUntil(cluster, () => partCountOf(cluster) === 1, 10_000);
+  cluster.time.runFor(2 * SETTLED_MS);
+  expect(partCountOf(cluster)).toBe(1);
+  expect(Math.max(...degreesOf(cluster))).toBe(6);
+});

@@ -62,13 +62,13 @@ describe('the sandbox', () => {
   });
 
   test.each(['reads-files', 'makes-code', 'ends-process', 'syntax-error', 'no-export', 'waits', 'memory-bomb'])(
-    'GRADER-1 GRADER-3 stops: %s',
+    'GRADER-1 stops: %s',
     async (name) => {
       expect(await reasonFor(SUBMISSIONS[name]!.text)).toMatchSnapshot();
     },
   );
 
-  test('GRADER-3 code that catches the end of its memory is stopped all the same', async () => {
+  test('code that catches the end of its memory is stopped all the same', async () => {
     expect(await reasonFor(also('try { new ArrayBuffer(2 ** 30); } catch {}'))).toMatchInlineSnapshot(
       `"It stopped: It needs more than 32 MB of memory."`,
     );
