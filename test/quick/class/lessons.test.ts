@@ -92,12 +92,12 @@ test('a phone that lacks its board’s CRDT asks for it again, however often the
   const { teacher } = room;
   const [student] = await room.join(1, { playsAlong: false });
   await student.act(({ node }) => node.openBoard());
+  const { page } = student;
+  const download = page.download.bind(page);
+  page.download = (path) => (path.includes('yjs') ? Promise.reject(new Error('no answer')) : download(path));
   await teacher.order(({ open }) => open('live'));
-  await room.until('the live class', () => student.content.node.choices.live);
-  await room.killServer();
   await room.until('a failed download', () => student.content.node.tabBoard!.problem);
-  await room.server.start();
-  await room.until('the server', () => teacher.shows.server === 'connected');
+  page.download = download;
 
   for (let change = 0; change < 4; change++) {
     await teacher.order(({ choose }) => choose({ boardEdition: room.server.roomState.choices.boardEdition + 1 }));

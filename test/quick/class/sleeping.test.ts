@@ -26,13 +26,15 @@ test('a page that hangs without a word is asleep within five seconds', async () 
 
 test('a phone that has slept until the server gave up on it is back within seconds', async () => {
   const room = await openClass();
-  const [sleeper] = await room.join(3);
+  const [sleeper, ...others] = await room.join(3);
   await room.pass(1_000);
   sleeper.sleep();
   await room.pass(150_000);
   await room.teacher.order(({ open }) => open('did-it-arrive'));
   sleeper.wake();
-  const isBack = () => sleeper.shows.activity?.phase === 'ask' && sleeper.openLinks.length === 2;
+  // It also links to the simulated students that the lab brings, in any order.
+  const isBack = () =>
+    sleeper.shows.activity?.phase === 'ask' && others.every(({ id }) => sleeper.openLinks.includes(id));
   await room.until('a phone that has caught up', isBack, 5_000);
 });
 

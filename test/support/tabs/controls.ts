@@ -156,7 +156,6 @@ export const LIVE = {
 
 /** A student's page. */
 export const STUDENT = {
-  ownNode: 'My node',
   rename: /change my name/,
   name: 'my name',
   clocks: 'My wall clock',
