@@ -1,4 +1,4 @@
-import { dirname, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 import manifest from '../../package.json' with { type: 'json' };
 
@@ -17,7 +17,11 @@ export function sandboxed(): Plugin {
     enforce: 'pre',
     resolveId: {
       filter: { id: /\?sandboxed$/ },
-      handler: (id, importer) => resolve(dirname(importer ?? ''), id),
+      // Vitest's cache names the module by its address from the root, which only Vite can resolve.
+      async handler(id, importer) {
+        const module = await this.resolve(id.slice(0, -SANDBOXED_SUFFIX.length), importer);
+        return module && module.id + SANDBOXED_SUFFIX;
+      },
     },
     load: {
       filter: { id: /\?sandboxed$/ },
