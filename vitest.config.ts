@@ -62,9 +62,10 @@ function projectsOf(tier: Tier): TestProjectInlineConfiguration[] {
       plugins: [svelte({ configFile: false })],
       resolve: { conditions: ['browser'] },
     },
-    // Real tabs get the pages of this very source. The long tier has dozens, which need the machine for themselves.
+    // Real tabs get the pages of this very source. The quick tier's few mostly wait, so they run beside its other tests.
+    // The long tier has dozens, which need the machine for themselves.
     project('browser', 'browser', {
-      ...inTurn(1),
+      ...inTurn(tier === 'quick' ? 0 : 1),
       globalSetup: 'test/support/browsers/prepare-tabs.ts',
       setupFiles: 'test/tools/watch-pages.ts',
       hookTimeout: 180_000,

@@ -11,7 +11,7 @@ const MANY = 3;
 
 /** Starts a test run with real tabs, and collects what it prints. */
 function run(env: NodeJS.ProcessEnv = {}) {
-  const args = ['node_modules/vitest/vitest.mjs', 'run', 'test/quick/browser/labs'];
+  const args = ['node_modules/vitest/vitest.mjs', 'run', 'test/quick/browser/lesson'];
   const child = spawn(process.execPath, args, { cwd: REPOSITORY, env: { ...process.env, ...env } });
   onTestFinished(() => void child.kill('SIGKILL'));
   const said = { text: '', code: null as number | null };
@@ -34,7 +34,7 @@ test.each(['SIGINT', 'SIGTERM'] as const)(
     child.kill(signal);
     await until(() => ends(said), { what: 'its end', deadlineMs: TIMEOUT_MS });
     expect(said.text).toContain(`stopped: it was ended by ${signal}`);
-    expect(said.text).toContain('not run to the end: test/quick/browser/labs.test.ts');
+    expect(said.text).toContain('not run to the end: test/quick/browser/lesson.test.ts');
     expect(said.code).toBe(1);
     expect(started(child.pid!)).toEqual([]);
   },

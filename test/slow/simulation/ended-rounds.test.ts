@@ -4,7 +4,7 @@ import { sample } from '../../support/sample.ts';
 import { endEverywhere, type Plan } from '../../support/simulated/ended-rounds.ts';
 import { LAB_VARIANTS } from '../../support/simulated/lab-variants.ts';
 
-/** `test/quick/client/views/round/ended-rounds.test.ts` only has a calm class. Each of these has its own seed. */
+/** `test/slow/client/views/round/ended-rounds.test.ts` only has a calm class. Each of these has its own seed. */
 const CLASSES: readonly Omit<Plan, 'variant'>[] = [
   { nodes: 7, seed: 1, endsPerStep: 7 },
   { nodes: 4, seed: 2, endsPerStep: 3 },
