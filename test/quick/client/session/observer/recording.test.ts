@@ -14,7 +14,6 @@ import type { RoomCode } from '#src/node/vocabulary.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
 import { randomExecution } from '../../../../support/simulated/random-execution.ts';
 import { traceIndexOf, TraceBuilder } from '../../../../support/traces/trace-builder.ts';
-import { eventsOf } from '../../../../support/simulated/clusters.ts';
 import { watchedCluster } from '../../../../support/simulated/board-cluster.ts';
 
 const [A, TEACHER, OTHER_TEACHER] = [testNodeId(0), testNodeId(99), testNodeId(98)];

@@ -4,14 +4,7 @@ import type { KvOutcome, StoreOperation } from '#src/protocols/store/commands.ts
 import { MAX_CLIENTS, MAX_TREE_ENTRIES, Tree } from '#src/protocols/store/tree.ts';
 import type { Json } from '#src/node/vocabulary.ts';
 import { at, reload } from '../../../../support/simulated/clusters.ts';
-import {
-  ask,
-  call,
-  leaderOf,
-  put,
-  type StoreCluster,
-  storeCluster,
-} from '../../../../support/simulated/store-cluster.ts';
+import { ask, call, leaderOf, type StoreCluster, storeCluster } from '../../../../support/simulated/store-cluster.ts';
 
 const done = (value: string) => ({ ok: true, value });
 const refused = (reason: string) => expect.objectContaining({ ok: false, reason }) as KvOutcome;
