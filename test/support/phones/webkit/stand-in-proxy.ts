@@ -79,6 +79,8 @@ export class StandInProxy {
     const headers = isPage ? { ...asked.headers, 'accept-encoding': 'identity' } : asked.headers;
     const target = { host: LOOPBACK, port: this.#serverPort, agent: false };
     const passed = request({ ...target, path, method: asked.method, headers }, (answer) => {
+      // The browser may have left the page meanwhile, and `pipeline` throws for a stream that has closed.
+      if (reply.destroyed) return void answer.destroy();
       if (isPage) return void sendWithScript(answer, reply).catch(() => reply.destroy());
       pipeline(answer, reply.writeHead(answer.statusCode!, answer.headers), () => {});
     });
