@@ -36,17 +36,20 @@ export function faultsOf(
   };
 }
 
-/** For each wall, the groups that each node is in. */
-const groupsByNodeOf = new WeakMap<Wall, Map<NodeId, number[]>>();
+/** The groups that each node is in. A bridge is in several. */
+export function groupIndicesByNode<Node>(groups: readonly (readonly Node[])[]): ReadonlyMap<Node, readonly number[]> {
+  const groupIndices = new Map<Node, number[]>();
+  for (const [i, group] of groups.entries())
+    for (const id of group) groupIndices.set(id, [...(groupIndices.get(id) ?? []), i]);
+  return groupIndices;
+}
+
+const groupIndicesByWall = new WeakMap<Wall, ReadonlyMap<NodeId, readonly number[]>>();
 
 /** A node that is in no group keeps all its links. */
 export function separates(wall: Wall, a: NodeId, b: NodeId): boolean {
-  let groupsByNode = groupsByNodeOf.get(wall);
-  if (!groupsByNode) {
-    groupsByNodeOf.set(wall, (groupsByNode = new Map()));
-    for (const [i, group] of wall.groups.entries())
-      for (const id of group) groupsByNode.set(id, [...(groupsByNode.get(id) ?? []), i]);
-  }
-  const [ofA, ofB] = [groupsByNode.get(a), groupsByNode.get(b)];
+  if (!groupIndicesByWall.has(wall)) groupIndicesByWall.set(wall, groupIndicesByNode(wall.groups));
+  const groupIndices = groupIndicesByWall.get(wall)!;
+  const [ofA, ofB] = [groupIndices.get(a), groupIndices.get(b)];
   return !!ofA && !!ofB && !ofA.some((group) => ofB.includes(group));
 }

@@ -3,7 +3,7 @@ import { sidesOf } from '#src/node/network/connected-components.ts';
 import type { LinkRule } from '#src/node/network/link-rule.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { MAX_NAME_LENGTH } from '#src/node/wire/signaling-limits.ts';
-import { separates } from '#src/room/faults.ts';
+import { groupIndicesByNode, separates } from '#src/room/faults.ts';
 import type { Wall } from '#src/room/room-state.ts';
 
 /** Sorts the class for its picture: into the sides of a partition, whichever link rules cause that, and into teams. */
@@ -93,13 +93,6 @@ export function withWallAround<Id extends string>(groups: readonly (readonly Id[
   return groups
     .flatMap((group) => [group.filter((id) => inside.includes(id)), group.filter((id) => !inside.includes(id))])
     .filter((group) => group.length > 0);
-}
-
-function groupIndicesByNode<Node>(groups: readonly (readonly Node[])[]): ReadonlyMap<Node, readonly number[]> {
-  const groupIndices = new Map<Node, number[]>();
-  for (const [i, group] of groups.entries())
-    for (const id of group) groupIndices.set(id, [...(groupIndices.get(id) ?? []), i]);
-  return groupIndices;
 }
 
 /** If this share of the nodes or more would be bridges, the faults count as a few broken links, and not as a wall. */
