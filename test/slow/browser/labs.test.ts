@@ -151,7 +151,8 @@ describe('a question, the console and a dying server, with two tabs and three si
     expect(same.result).toBe((await lessonOf(teacher))!.result);
     const { number } = messages.findLast(({ type, lost }) => type === 'ticket' && !lost)!;
     expect((await again([{ message: number, do: 'lose' }]))!.messages[number]!.lost).toBe(true);
-    for (const each of [page, await classroom.replay(page)]) {
+    const replay = await classroom.replay(page);
+    for (const each of [page, replay]) {
       await each.getByRole('button', { name: WHAT_IF.open }).click();
       const section = each.getByRole('region', { name: WHAT_IF.section });
       await section.getByRole('button', { name: WHAT_IF.nextMessage }).click();
@@ -159,5 +160,11 @@ describe('a question, the console and a dying server, with two tabs and three si
       await section.getByRole('button', { name: WHAT_IF.goOn }).waitFor();
       expect(await part(each, 'simulated-round').count()).toBe(0);
     }
+    // The lab's marker on the replay's track goes back to its question.
+    await replay
+      .getByRole('button', { name: labTitle('did-it-arrive') })
+      .last()
+      .click();
+    await replay.getByRole('region', { name: WHAT_IF.section }).waitFor({ state: 'detached' });
   });
 });

@@ -64,3 +64,8 @@ test.for([
   expect(search(query!)).toContain(lab);
   expect(search(query!)).not.toContain('the-cloakroom');
 });
+
+test('a lab is only found if it has all the words', () => {
+  expect(search('commit')).toContain('all-or-nothing');
+  expect(search('commit hashing')).toEqual([]);
+});

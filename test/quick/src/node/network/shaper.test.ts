@@ -196,4 +196,10 @@ describe('other rules', () => {
     });
     expect(fates.map(isLost)).toEqual(steady);
   });
+
+  test('a throttled line takes the new rate', () => {
+    const target = shaper({ bytesPerSecond: 1_000 });
+    target.change({ bytesPerSecond: 5_000 }, 0);
+    expect(delaysOf(fatesOf(target, 1))).toEqual([20]);
+  });
 });

@@ -74,6 +74,17 @@ describe('what is held', () => {
     expect(delivered[1]).toMatchObject({ id: `${a}.1.1`, outOfOrder: false });
   });
 
+  test('later than another is let go at its own time', () => {
+    const { cluster, take, ids } = listening();
+    take({ origin: b, causes: [past(a)] });
+    cluster.time.runFor(MAX_HELD_MS / 2);
+    take({ origin: c, causes: [past(a, 2)] });
+    cluster.time.runFor(MAX_HELD_MS - 1);
+    expect(ids()).toEqual([`${b}.1.1`]);
+    cluster.time.runFor(2);
+    expect(ids()).toEqual([`${b}.1.1`, `${c}.1.1`]);
+  });
+
   test.each([
     ['number', 10, MAX_HELD_BROADCASTS],
     ['bytes', 60_000, 139],

@@ -45,7 +45,9 @@ test('a place has a value, and places under it', () => {
   expect(create(cluster, 2, '/a/b')).toEqual(done('/a/b'));
   expect(look(cluster, '/a')).toMatchObject({ value: null, children: ['b'] });
   expect(remove(cluster, '/a')).toEqual(refused('not-empty'));
+  create(cluster, 1, '/ab');
   expect(remove(cluster, '/a', true)).toEqual({ ok: true });
+  expect(look(cluster, '/')).toMatchObject({ children: ['ab'] });
   expect([look(cluster, '/a'), look(cluster, '/a/b')]).toEqual([null, null]);
   for (const path of ['a', '/a/', '//', `/${'x'.repeat(129)}`])
     expect(create(cluster, 1, path)).toEqual(refused('bad-path'));

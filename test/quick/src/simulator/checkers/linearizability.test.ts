@@ -93,6 +93,11 @@ describe('by hand', () => {
     expect(isFine(...failed, read(null, 2))).toBe(true);
   });
 
+  test('a deleted key holds the empty text again', () => {
+    const history = [operation(write('1'), 0, 1), operation({ key: '', kind: 'delete' }, 2, 3), read('', 4)];
+    expect(checkLinearizability(history, keyValueModel).verdict).toBe('linearizable');
+  });
+
   test('each key stands by itself, and the earliest break of all is the witness', () => {
     const history = [read('x', 8, 'late'), read('', 0, 'fine'), read('x', 4, 'early')];
     const witness = { partition: 'early', breaksAt: { calledAt: 4 } };
