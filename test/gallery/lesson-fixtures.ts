@@ -1,6 +1,6 @@
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import { CLASS_ENDS_AFTER_MS } from '#src/lesson/lead/class.ts';
-import type { Command, MoveKind } from '#src/lesson/lead/press.ts';
+import type { Command, ButtonKind } from '#src/lesson/lead/press.ts';
 import type { LeadState, OpenLab } from '#src/lesson/lead/state.ts';
 import { BLANK_LAB } from '#src/room/activity/activity.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
@@ -12,7 +12,7 @@ import { controlsIn, snapshot } from './teacher-fixtures.ts';
 
 const CLASS = 24;
 
-/** All that the lead reads of a round to offer its moves: no team is through its step, and nobody has to choose. */
+/** All that the lead reads of a round to offer its buttons: no team is through its step, and nobody has to choose. */
 const OPEN_LAB = {
   lab: { group: {}, steps: () => [] },
   reports: { groups: () => [], openChoices: [] },
@@ -32,7 +32,7 @@ function classAt(activityName: string, lead: Partial<LeadState> = {}, back = 0):
   return snapshot(CLASS, { activity: view, roomState, controls });
 }
 
-const afterOnePress = (kind: MoveKind, command: Command) =>
+const afterOnePress = (kind: ButtonKind, command: Command) =>
   classAt('play', { unconfirmed: { kind, command, pressedAt: 0 } });
 
 export const LESSONS: ReadonlyMap<string, () => TeacherSnapshot> = new Map([

@@ -10,7 +10,7 @@
    * lesson plan. `item` is the plan's current entry, and `activity` the open lab or question.
    */
   const { learner }: { learner: LearnerSession } = $props();
-  const { item, nextMove, problem, plan, itemIndex } = $derived(learner);
+  const { item, nextButton, problem, plan, itemIndex } = $derived(learner);
   const { activity, live, controls } = $derived(learner.teacher.snapshot);
 
   const LENS_HINTS: { readonly [Name in Lens]: string } = {
@@ -40,9 +40,9 @@
     if (problem !== null) return { text: problem, buttonLabel: 'Try again' };
     if (live) return { text: LENS_HINTS[live.activity.lens], buttonLabel: nextLabel };
     if (controls?.confirmation) return { text: `${controls.confirmation.prompt}.` };
-    if (activity?.briefingSlide && nextMove) return { text: '', buttonLabel: nextMove.label };
-    // `nextMove` is what a teacher's ‘Next’ button would do now.
-    switch (nextMove?.kind) {
+    if (activity?.briefingSlide && nextButton) return { text: '', buttonLabel: nextButton.label };
+    // `nextButton` is what a teacher's ‘Next’ button would do now.
+    switch (nextButton?.kind) {
       // The lab's question is open.
       case 'answers':
         return {
@@ -56,9 +56,9 @@
           text: isMyTurn ? 'Your turn.' : roundStep ? `Now: ${roundStep.label}` : 'The round is ending…',
         };
       case 'class step':
-        return { text: 'Go on when you’re ready.', buttonLabel: nextMove.label };
+        return { text: 'Go on when you’re ready.', buttonLabel: nextButton.label };
       case 'sequel':
-        return { text: '', buttonLabel: `Next: ${nextMove.label}` };
+        return { text: '', buttonLabel: `Next: ${nextButton.label}` };
       // The item is an example of merging.
       case 'merge':
         return { text: 'Predict the result, and press ‘Merge’.', buttonLabel: nextLabel };
@@ -78,7 +78,7 @@
 
 <section class="flex-row wrap" aria-label="Your guide">
   <div class="says" hidden={guide.text === ''}>
-    <p data-testid="guide-{nextMove?.kind}" role="status" class={{ alarm: problem !== null }}>{guide.text}</p>
+    <p data-testid="guide-{nextButton?.kind}" role="status" class={{ alarm: problem !== null }}>{guide.text}</p>
     {#if typeof progress === 'number'}<progress value={progress} aria-label="How far it is"></progress>{/if}
   </div>
   {#if guide.buttonLabel}
@@ -92,7 +92,7 @@
   {:else}
     <Button
       look="plain"
-      disabled={nextMove === null}
+      disabled={nextButton === null}
       aria-disabled={controls?.isPausing}
       onclick={() => void learner.skip()}
     >

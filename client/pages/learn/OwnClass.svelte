@@ -6,7 +6,7 @@
   import { setLearningAlone } from '../student/learning-alone.ts';
   import type { NewRoom } from '../../session/connection/lobby.ts';
   import { Cover } from '../../views/stage/stage-state.svelte.ts';
-  import MoveButton from '../teacher/presenting/MoveButton.svelte';
+  import OfferedButton from '../teacher/presenting/OfferedButton.svelte';
   import LensChoice from '../teacher/live/LensChoice.svelte';
   import Student from '../student/Student.svelte';
   import Boundary from '../../ui/Boundary.svelte';
@@ -65,7 +65,7 @@
 {#snippet below()}
   {#if live}
     <div class="projector">
-      <LensChoice lens={live.activity.lens} onpress={(move) => learner.press(move)} />
+      <LensChoice lens={live.activity.lens} onpress={(button) => learner.press(button)} />
       <LazyComponent
         what="the live class"
         from={() => import('../teacher/live/LiveClass.svelte')}
@@ -86,7 +86,7 @@
     </section>
   {:else if activity?.phase === 'result' && 'lab' in learner.item}
     <section class="variants stack">
-      <p><MoveButton kind="play again" look="normal" {controls} onpress={(kind) => learner.press(kind)} /></p>
+      <p><OfferedButton kind="play again" look="normal" {controls} onpress={(kind) => learner.press(kind)} /></p>
       <details hidden={variantItemsOf(activity).length === 0}>
         <summary>Try a variant of this lab</summary>
         <div class="flex-row wrap">

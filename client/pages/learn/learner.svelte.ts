@@ -31,7 +31,7 @@ export class LearnerSession {
   /** Whether the first item has been opened. */
   readonly hasBegun: boolean = $derived.by(() => (this.#planView?.itemIndex ?? -1) >= 0);
   /** What the teacher's ‘Next’ would do now. Null while the class is joining, or a press is being carried out. */
-  readonly nextMove = $derived.by(() => (this.hasBegun ? (this.teacher.snapshot.controls?.next ?? null) : null));
+  readonly nextButton = $derived.by(() => (this.hasBegun ? (this.teacher.snapshot.controls?.next ?? null) : null));
   /** Stored progress isn't reactive, so this reads it again with each snapshot. */
   readonly isItemDone = $derived.by(() => (void this.teacher.snapshot, isItemDone(this.item)));
   readonly #firstIndex: number;
@@ -62,13 +62,13 @@ export class LearnerSession {
     // Presses ‘Next’ once the learner has answered the lab's question ('answers'), and then to begin its briefing
     // or its round. The learner goes through a briefing at their own pace.
     const isInBriefing = $derived(Boolean(this.teacher.snapshot.activity?.briefingSlide));
-    const nextMoveKind = $derived(this.problem === null ? this.nextMove?.kind : undefined);
+    const nextButtonKind = $derived(this.problem === null ? this.nextButton?.kind : undefined);
     const position = $derived(this.teacher.snapshot.controls?.position);
     const prediction = $derived(this.teacher.snapshot.activity?.answers.find(({ count }) => count > 0)?.text);
     $effect(() => {
-      const hasPredicted = nextMoveKind === 'answers' && prediction !== undefined;
-      if (isInBriefing || (!hasPredicted && nextMoveKind !== 'brief' && nextMoveKind !== 'play')) return;
-      const kind = nextMoveKind;
+      const hasPredicted = nextButtonKind === 'answers' && prediction !== undefined;
+      if (isInBriefing || (!hasPredicted && nextButtonKind !== 'brief' && nextButtonKind !== 'play')) return;
+      const kind = nextButtonKind;
       void position;
       const goOn = () => void this.#showProblemOf(this.teacher.perform(kind));
       const timer = setTimeout(goOn, hasPredicted ? CHANGE_ANSWER_WITHIN_MS : 0);
@@ -78,7 +78,7 @@ export class LearnerSession {
     $effect(() => {
       // A lab or question is done once it has a result, and ‘Next’ would go to the next item ('step').
       const isOver = this.teacher.snapshot.activity?.phase === 'result';
-      if (isOver && nextMoveKind === 'step' && !this.isItemDone) markDone(achievementOf(this.item));
+      if (isOver && nextButtonKind === 'step' && !this.isItemDone) markDone(achievementOf(this.item));
     });
 
     // Nothing is concurrent unless others add things, too.
@@ -98,25 +98,25 @@ export class LearnerSession {
   }
 
   async next(): Promise<void> {
-    const { nextMove } = this;
+    const { nextButton } = this;
     // The live class and examples of merging have no end, so they count as done when the learner moves on.
     const isEndless = 'example' in this.item || this.teacher.snapshot.live !== null;
-    if (nextMove === null) return;
-    if (nextMove.kind !== 'step' && !isEndless) return this.press('next');
+    if (nextButton === null) return;
+    if (nextButton.kind !== 'step' && !isEndless) return this.press('next');
     if ('watch' in this.item || isEndless) markDone(achievementOf(this.item));
     await this.skip();
   }
 
   /** Goes to the next item or, after the last one, to the plan's table of contents. */
   async skip(): Promise<void> {
-    const move = { do: 'enter item', index: this.itemIndex + 1 } as const;
-    if (move.index >= this.plan.steps.length) location.hash = addressOf({ plan: this.plan, itemIndex: null });
+    const command = { do: 'enter item', index: this.itemIndex + 1 } as const;
+    if (command.index >= this.plan.steps.length) location.hash = addressOf({ plan: this.plan, itemIndex: null });
     // Ending the live class costs nobody else anything here, so it takes no second press.
-    else await (this.teacher.snapshot.live ? this.#showProblemOf(this.teacher.perform(move)) : this.press(move));
+    else await (this.teacher.snapshot.live ? this.#showProblemOf(this.teacher.perform(command)) : this.press(command));
   }
 
-  press(move: Press['move']): Promise<void> {
-    return this.#showProblemOf(this.teacher.press(move));
+  press(button: Press['button']): Promise<void> {
+    return this.#showProblemOf(this.teacher.press(button));
   }
 
   async #begin(): Promise<void> {

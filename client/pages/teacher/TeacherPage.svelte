@@ -310,7 +310,7 @@
                   />{/if}
                 <LabPanel
                   {activity}
-                  lesson={{ controls: snapshot.controls, isLookingBack, press: (move) => actions.press(move) }}
+                  lesson={{ controls: snapshot.controls, isLookingBack, press: (button) => actions.press(button) }}
                 >
                   {#if cover.content}
                     <Button look="plain" onclick={() => cover.setShown(!cover.isShown)}>

@@ -3,7 +3,7 @@
 
 import { LENSES } from '#src/room/live/live-class.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { moveOfKind, type Press } from '#src/lesson/lead/press.ts';
+import { buttonOfKind, type Press } from '#src/lesson/lead/press.ts';
 import { currentItemOf } from '#src/lesson/plan/plan.ts';
 import type { TeacherActions, TeacherSnapshot } from '../../session/teacher/teacher-snapshot.ts';
 import { tick, untrack } from 'svelte';
@@ -150,10 +150,10 @@ export class TeacherPageState extends StageState {
     this.#knownNames = namesById;
   }
 
-  /** Makes a move of the lesson. The bar says what has come of it. */
-  press(move: Press['move']): void {
-    if (this.isPresenting && (move === 'next' || move === 'back')) this.resetTools();
-    void this.#actions().press(move);
+  /** Presses a button of the lesson. The bar says what has come of it. */
+  press(button: Press['button']): void {
+    if (this.isPresenting && (button === 'next' || button === 'back')) this.resetTools();
+    void this.#actions().press(button);
   }
 
   #clearStage(): void {
@@ -232,7 +232,7 @@ export class TeacherPageState extends StageState {
     const { controls } = this.#snapshot();
     const [direction, key] = [clickerKey(event), shortcut(event)];
     if (direction !== null && (this.hasLessonBar || controls?.[direction])) this.press(direction);
-    else if (key === 'End' && controls && moveOfKind(controls, 'last slide')) this.press('last slide');
+    else if (key === 'End' && controls && buttonOfKind(controls, 'last slide')) this.press('last slide');
     else if (key === 'n' && this.hasLessonBar) this.presenter.showsSpeakerNotes = !this.presenter.showsSpeakerNotes;
     else return false;
     return true;

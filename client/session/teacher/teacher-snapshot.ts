@@ -86,8 +86,8 @@ export type PartitionStyle = Extract<RoomChange, { do: 'partition' }>['style'];
 
 /** Each promise resolves to null, or to a sentence that says why the action failed. */
 export interface TeacherActions {
-  /** Makes a move of the lesson, unless its guard holds it back, or the lesson has moved since the last snapshot. */
-  press(move: Press['move']): Promise<string | null>;
+  /** Presses a button of the lesson, unless its guard holds it back, or the lesson has moved since the last snapshot. */
+  press(button: Press['button']): Promise<string | null>;
   /** Checks a plan, and teaches it. If one is being taught already, this is taken for a changed version of it. */
   teach(plan: Plan): Promise<string | null>;
   takeLead(): Promise<string | null>;

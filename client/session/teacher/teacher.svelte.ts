@@ -91,25 +91,28 @@ export class TeacherSession implements TeacherActions {
     this.#room.stop();
   }
 
-  async press(move: Press['move']): Promise<string | null> {
+  async press(button: Press['button']): Promise<string | null> {
     const drawn = this.snapshot.controls;
     // Until the page has drawn its controls, nobody can know what ‘Next’ would do. A choice from a list says so itself.
-    if (drawn === null && typeof move === 'string') return null;
+    if (drawn === null && typeof button === 'string') return null;
     return this.#withLesson(async (lesson) => {
       const controls = drawn ?? (await lesson.settledControls());
-      return controls ? lesson.press({ move, seen: controls.position }) : NO_LEAD.message;
+      return controls ? lesson.press({ button, seen: controls.position }) : NO_LEAD.message;
     });
   }
 
   /** For a page that leads its class by itself. Unlike `press`, it needs no pause and no confirmation. */
-  perform(move: Press['move']): Promise<string | null> {
-    return this.#withLesson((lesson) => lesson.perform(move).then(() => null));
+  perform(button: Press['button']): Promise<string | null> {
+    return this.#withLesson((lesson) => lesson.perform(button).then(() => null));
   }
 
   teach(plan: Plan): Promise<string | null> {
     return this.#withLesson(async (lesson) => {
       const checked = await lesson.checkPlan(plan);
-      return lesson.press({ move: { do: this.snapshot.plan ? 'revise plan' : 'use plan', plan: checked }, seen: null });
+      return lesson.press({
+        button: { do: this.snapshot.plan ? 'revise plan' : 'use plan', plan: checked },
+        seen: null,
+      });
     });
   }
 

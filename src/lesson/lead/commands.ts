@@ -43,7 +43,7 @@ import { goToStep, runningClassLabOf } from './class-play.ts';
 
 const NO_LAB = 'no-lab: No lab is open.';
 
-/** Carries out a move's command. `next-and-back.ts` has chosen it, and has checked that it suits the moment. */
+/** Carries out a button's command. `next-and-back.ts` has chosen it, and has checked that it suits the moment. */
 export function runCommand(state: LeadState, command: Command): Transition {
   const { room } = state;
   const { activity } = room.lesson;

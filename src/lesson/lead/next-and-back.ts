@@ -15,10 +15,10 @@ import {
   type Controls,
   type Guard,
   type LiveChange,
-  type Move,
-  type MoveKind,
-  moveOfKind,
-  type Moves,
+  type LessonButton,
+  type ButtonKind,
+  buttonOfKind,
+  type LessonButtons,
   type Press,
 } from './press.ts';
 import { screensOf } from './screens.ts';
@@ -43,9 +43,9 @@ import { runningClassLabOf } from './class-play.ts';
  * ‘Back’ only looks back. The projector shows the screen before, as far as the previous activity's first, while the
  * class stays where it is: a round runs on, and a vote stays open. ‘Next’ then returns, a screen at a time.
  *
- * A press is dropped if the lesson has moved since the teacher saw it. Beyond that, each move has a guard:
+ * A press is dropped if the lesson has moved since the teacher saw it. Beyond that, each button has a guard:
  *
- *     none     it can be undone, so it's made at once
+ *     none     it can be undone, so it counts at once
  *     pause    it closes a vote or a step, so it's ignored for the first second after the lesson has moved
  *     twice    it cuts a round short or wipes something, so it takes a second press, after a pause
  *
@@ -58,18 +58,18 @@ export const PAUSE_MS: Milliseconds = 1_000;
 /** A confirmation counts if it comes this long after the press before it. Hammering on the key never confirms. */
 export const CONFIRMATION_MS = { min: 600, max: 4_000 } as const;
 
-export function moves(state: LeadState): Moves {
+export function offeredButtons(state: LeadState): LessonButtons {
   // The next class mustn't be greeted with this one's result.
   if (hasClassEnded(state)) {
-    const keep = move('keep class', 'Go on where it was', { do: 'keep class' }, 'none');
+    const keep = button('keep class', 'Go on where it was', { do: 'keep class' }, 'none');
     return { next: NEW_CLASS, waitsFor: null, back: null, more: [keep] };
   }
   const maxBack = screensOf(state.room).length - 1;
   const screensBack = Math.min(state.room.lesson.back, maxBack);
-  const lookBack = (kind: MoveKind, label: string, screens: number) =>
-    move(kind, label, { do: 'look back', screens }, 'none');
+  const lookBack = (kind: ButtonKind, label: string, screens: number) =>
+    button(kind, label, { do: 'look back', screens }, 'none');
   const back = screensBack < maxBack ? lookBack('back', 'Back', screensBack + 1) : null;
-  const more = moreMoves(state);
+  const more = moreButtons(state);
   if (screensBack > 0) {
     const label = screensBack === 1 ? 'Forward to where you were' : `Forward (${screensBack} screens to go)`;
     return { next: lookBack('forward', label, screensBack - 1), waitsFor: null, back, more };
@@ -90,7 +90,7 @@ function hasWaitedForStragglers(state: LeadState): boolean {
 const isReadyToLead = (state: LeadState): boolean =>
   state.room.lesson.activity?.kind === 'question' || (openTeamLabOf(state) ?? openClassLabOf(state)) !== null;
 
-function whatNextWaitsFor(state: LeadState): Moves['waitsFor'] {
+function whatNextWaitsFor(state: LeadState): LessonButtons['waitsFor'] {
   const { room, task, opening, board } = state;
   const classLab = runningClassLabOf(state);
   if (opening !== null || (votedOf(room.lesson) && !isReadyToLead(state)) || (classLab && board === null))
@@ -101,7 +101,7 @@ function whatNextWaitsFor(state: LeadState): Moves['waitsFor'] {
 }
 
 /** Null at the activity's end. */
-function nextInActivity(state: LeadState): Move | null {
+function nextInActivity(state: LeadState): LessonButton | null {
   const { activity } = state.room.lesson;
   switch (activity?.kind) {
     case 'question':
@@ -111,16 +111,16 @@ function nextInActivity(state: LeadState): Move | null {
     case 'live':
       return nextInLiveClass(activity);
     case 'exercise':
-      return activity.exercise.kind === 'example' ? move('merge', 'Merge', { do: 'merge example' }) : null;
+      return activity.exercise.kind === 'example' ? button('merge', 'Merge', { do: 'merge example' }) : null;
     case undefined:
       return null;
   }
 }
 
 /** It only looks at the teacher's own faults, so no student changes what the next press will do. */
-function nextInLiveClass(live: LiveClass): Move | null {
-  const changing = (kind: MoveKind, label: string, change: LiveChange) =>
-    move(kind, label, { do: 'change live class', change });
+function nextInLiveClass(live: LiveClass): LessonButton | null {
+  const changing = (kind: ButtonKind, label: string, change: LiveChange) =>
+    button(kind, label, { do: 'change live class', change });
   if (live.studentsUntil !== undefined) return null;
   if (isBroken(live)) return changing('heal', 'Heal', { do: 'heal' });
   if (!live.hasHealed && live.seats.length > 1) return changing('split', 'Split the class', { do: 'split' });
@@ -128,18 +128,18 @@ function nextInLiveClass(live: LiveClass): Move | null {
   return lens ? changing('lens', LENS_TITLES[lens], { do: 'set', settings: { lens } }) : null;
 }
 
-function nextAfterVote(state: LeadState, activity: VotedActivity): Move | null {
+function nextAfterVote(state: LeadState, activity: VotedActivity): LessonButton | null {
   const { room, labs, openLab } = state;
   const { phase, slide } = activity;
   switch (phase) {
     case 'ask':
-      return move('answers', 'Show the answers', { do: 'show answers' });
+      return button('answers', 'Show the answers', { do: 'show answers' });
     case 'answers': {
-      if (activity.kind === 'question') return move('play', 'Show the solution', { do: 'show solution' });
+      if (activity.kind === 'question') return button('play', 'Show the solution', { do: 'show solution' });
       const { lab, briefedCount } = activity;
-      if (!labs.get(lab)!.briefing?.[briefedCount]) return move('play', 'Play', { do: 'start round' });
+      if (!labs.get(lab)!.briefing?.[briefedCount]) return button('play', 'Play', { do: 'start round' });
       const label = briefedCount === 0 ? 'How to play' : `How to play, part ${briefedCount + 1}`;
-      return move('brief', label, { do: 'brief' });
+      return button('brief', label, { do: 'brief' });
     }
     case 'play': {
       if (activity.kind === 'lab') return nextInRound(state, activity, openLab!);
@@ -147,7 +147,7 @@ function nextAfterVote(state: LeadState, activity: VotedActivity): Move | null {
         steps,
         activity: { step },
       } = runningClassLabOf(state)!;
-      return move('class step', steps[step + 1]?.label ?? 'Heal', { do: 'go to step', step: step + 1 });
+      return button('class step', steps[step + 1]?.label ?? 'Heal', { do: 'go to step', step: step + 1 });
     }
     case 'result': {
       const slidesToGo = lastSlideOf(room.result) - slide;
@@ -155,13 +155,13 @@ function nextAfterVote(state: LeadState, activity: VotedActivity): Move | null {
       const label = slidesToGo === 1 ? 'What it’s called' : 'Go on';
       // A press that was meant for the running round mustn't skip its first slide.
       const guard = slide === 0 ? 'pause' : 'none';
-      return slidesToGo > 0 ? move('unfold', label, { do: 'show slide', slide: slide + 1 }, guard) : null;
+      return slidesToGo > 0 ? button('unfold', label, { do: 'show slide', slide: slide + 1 }, guard) : null;
     }
   }
 }
 
-/** The mildest move that gets a team lab's round on. */
-function nextInRound({ unconfirmed }: LeadState, activity: TeamLabActivity, openLab: OpenLab): Move {
+/** The mildest button that gets a team lab's round on. */
+function nextInRound({ unconfirmed }: LeadState, activity: TeamLabActivity, openLab: OpenLab): LessonButton {
   // Whatever the nodes report between two presses, the second confirms the first.
   const pressed = [STOP_WAITING, LEAVE_BEHIND, END_EARLY].find(({ kind }) => kind === unconfirmed?.kind);
   if (pressed) return pressed;
@@ -169,31 +169,31 @@ function nextInRound({ unconfirmed }: LeadState, activity: TeamLabActivity, open
   return groupsToGoOnWith(openLab.lab, activity, openLab.reports).length > 0 ? LEAVE_BEHIND : END_EARLY;
 }
 
-function nextActivity(state: LeadState): Move | null {
+function nextActivity(state: LeadState): LessonButton | null {
   const { room, catalogue } = state;
   const { activity, planIndex } = room.lesson;
   const plan = planOf(room);
   if (activity?.kind === 'class lab' && activity.classRound.isInSeries) {
     const lab = CLASS_LABS[CLASS_LABS.indexOf(activity.lab) + 1];
-    if (lab !== undefined) return move('sequel', titleOf({ lab }, catalogue), { do: 'open sequel', lab });
+    if (lab !== undefined) return button('sequel', titleOf({ lab }, catalogue), { do: 'open sequel', lab });
   }
   if (plan !== null && planIndex < plan.steps.length) {
     const label = itemLabel(plan.steps[planIndex + 1], catalogue);
     const guard = activity?.kind === 'live' ? guardOfLeaving(state) : activity ? 'pause' : 'none';
-    return move('step', label, { do: 'enter item', index: planIndex + 1 }, guard);
+    return button('step', label, { do: 'enter item', index: planIndex + 1 }, guard);
   }
-  if (activity?.kind === 'live') return move('step', 'Finish', { do: 'close' }, guardOfLeaving(state));
+  if (activity?.kind === 'live') return button('step', 'Finish', { do: 'close' }, guardOfLeaving(state));
   if (activity === null && plan?.steps.some(hasRounds) && !state.isSaved)
-    return move('save', 'Save the lesson', { do: 'save' });
+    return button('save', 'Save the lesson', { do: 'save' });
   if (!isVoted(activity)) return null;
-  if (activity.kind === 'question') return move('step', 'Finish', { do: 'close' });
+  if (activity.kind === 'question') return button('step', 'Finish', { do: 'close' });
   const course = catalogue.labs.filter(({ variantOf }) => variantOf === undefined);
   const current = catalogue.labs.find(({ name }) => name === activity.lab)?.variantOf ?? activity.lab;
   const index = course.findIndex(({ name }) => name === current);
   const nextLab = index < 0 ? undefined : course[index + 1];
   return nextLab
-    ? move('step', nextLab.title, { do: 'open', item: { lab: nextLab.name } })
-    : move('step', 'Finish', { do: 'close' });
+    ? button('step', nextLab.title, { do: 'open', item: { lab: nextLab.name } })
+    : button('step', 'Finish', { do: 'close' });
 }
 
 function itemLabel(item: Item | undefined, catalogue: LeadState['catalogue']): string {
@@ -202,17 +202,17 @@ function itemLabel(item: Item | undefined, catalogue: LeadState['catalogue']): s
   return 'settings' in item ? `${titleOf(item, catalogue)} (a variant)` : titleOf(item, catalogue);
 }
 
-const STOP_GATHERING = move('stop gathering', 'Go on with those who are here', { do: 'stop gathering' }, 'twice');
-const STOP_WAITING = move('stop waiting', 'Go on without waiting', { do: 'choose for them' }, 'twice');
-const LEAVE_BEHIND = move('leave behind', 'Go on with those who are through', { do: 'leave behind' }, 'twice');
-const END_EARLY = move('end early', 'End it now', { do: 'end round' }, 'twice');
-const NEW_CLASS = move('new class', 'A new class', { do: 'new class' }, 'twice');
+const STOP_GATHERING = button('stop gathering', 'Go on with those who are here', { do: 'stop gathering' }, 'twice');
+const STOP_WAITING = button('stop waiting', 'Go on without waiting', { do: 'choose for them' }, 'twice');
+const LEAVE_BEHIND = button('leave behind', 'Go on with those who are through', { do: 'leave behind' }, 'twice');
+const END_EARLY = button('end early', 'End it now', { do: 'end round' }, 'twice');
+const NEW_CLASS = button('new class', 'A new class', { do: 'new class' }, 'twice');
 
-function moreMoves(state: LeadState): Move[] {
+function moreButtons(state: LeadState): LessonButton[] {
   const { room, openLab, task } = state;
   const { activity, back } = room.lesson;
-  const leaving = (kind: MoveKind, label: string, command: Command) =>
-    move(kind, label, command, guardOfLeaving(state));
+  const leaving = (kind: ButtonKind, label: string, command: Command) =>
+    button(kind, label, command, guardOfLeaving(state));
   const offered = [NEW_CLASS];
   if (activity === null) return offered;
   if (activity.kind === 'live') return [...offered, leaving('close', 'Close', { do: 'close' })];
@@ -226,7 +226,7 @@ function moreMoves(state: LeadState): Move[] {
   if (phase === 'result' && kind !== 'question')
     offered.push(leaving('play again', 'Play it again', { do: 'play again' }));
   if (phase === 'result' && lastSlide > 0 && (slide < lastSlide || back > 0))
-    offered.push(move('last slide', 'Skip to the end', { do: 'show slide', slide: lastSlide }, 'none'));
+    offered.push(button('last slide', 'Skip to the end', { do: 'show slide', slide: lastSlide }, 'none'));
   return [...offered, leaving('close', kind === 'question' ? 'Close the question' : 'Close the lab', { do: 'close' })];
 }
 
@@ -237,15 +237,15 @@ function guardOfLeaving({ room: { lesson } }: LeadState): Guard {
   return activity?.kind === 'live' ? 'twice' : 'none';
 }
 
-function move(kind: MoveKind, label: string, command: Command, guard: Guard = 'pause'): Move {
+function button(kind: ButtonKind, label: string, command: Command, guard: Guard = 'pause'): LessonButton {
   return { kind, label, command, guard };
 }
 
-/** Makes the move that the teacher has pressed, unless its guard holds it back. */
-export function onPress(before: LeadState, { move: pressed, seen }: Press): Transition {
+/** Runs the command of the button that the teacher has pressed, unless its guard holds it back. */
+export function onPress(before: LeadState, { button: pressed, seen }: Press): Transition {
   const state = { ...before, problem: null };
   const { now, position, unconfirmed } = state;
-  const chosen = typeof pressed === 'string' ? moveOnOffer(state, pressed) : moveOfPicked(state, pressed);
+  const chosen = typeof pressed === 'string' ? buttonOnOffer(state, pressed) : buttonOfPicked(state, pressed);
   // A tool of the live class names what it wants, so it means the same on any screen.
   const isTool = typeof pressed !== 'string' && pressed.do === 'change live class';
   if (chosen === null || (seen !== null && seen !== position.key && !isTool)) return transition(state);
@@ -258,11 +258,11 @@ export function onPress(before: LeadState, { move: pressed, seen }: Press): Tran
   return runCommand({ ...state, unconfirmed: null }, command);
 }
 
-function moveOnOffer(state: LeadState, kind: 'next' | MoveKind): Move | null {
-  return kind === 'next' ? moves(state).next : moveOfKind(moves(state), kind);
+function buttonOnOffer(state: LeadState, kind: 'next' | ButtonKind): LessonButton | null {
+  return kind === 'next' ? offeredButtons(state).next : buttonOfKind(offeredButtons(state), kind);
 }
 
-function moveOfPicked(state: LeadState, command: PickedCommand) {
+function buttonOfPicked(state: LeadState, command: PickedCommand) {
   const keepsActivity = ['set task', 'change live class', 'use plan', 'revise plan'].includes(command.do);
   return { kind: null, command, guard: keepsActivity ? 'none' : guardOfLeaving(state) };
 }
@@ -285,7 +285,7 @@ export function controlsOf(state: LeadState): Controls {
   const { now, position, unconfirmed, problem, isSaved } = state;
   const isTooSoonToConfirm = unconfirmed !== null && now - unconfirmed.pressedAt < CONFIRMATION_MS.min;
   const isPausing = now - position.since < PAUSE_MS || isTooSoonToConfirm;
-  const offered = moves(state);
+  const offered = offeredButtons(state);
   const confirmation = unconfirmed && {
     isForNext: unconfirmed.kind === offered.next?.kind,
     prompt: promptOf(state, unconfirmed.command),

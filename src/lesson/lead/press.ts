@@ -12,7 +12,7 @@ export type LiveChange =
   /** `split` builds a wall down the middle, and `heal` also undoes what students have broken. */
   | { readonly do: 'split' | 'heal' | 'new election' };
 
-/** Something that the teacher picks from a list or types, so it isn't among the moves on offer. */
+/** Something that the teacher picks from a list or types, so it isn't among the buttons on offer. */
 export type PickedCommand =
   /** Opens a lab, a question or the like by hand. The plan stays where it is. The board opens with its labs. */
   | { readonly do: 'open'; readonly item: Item }
@@ -56,8 +56,8 @@ export type Command =
         | 'keep class';
     };
 
-/** What sort of move it is. `step` leads to another item of the plan, or another lab of the course. */
-export type MoveKind =
+/** What sort of button it is. `step` leads to another item of the plan, or another lab of the course. */
+export type ButtonKind =
   | 'back'
   | 'forward'
   | 'answers'
@@ -83,51 +83,52 @@ export type MoveKind =
   | 'new class'
   | 'keep class';
 
-/** How a move is protected from a slip of the thumb. */
+/** How a button is protected from a slip of the thumb. */
 export type Guard = 'none' | 'pause' | 'twice';
 
-export interface Move {
-  readonly kind: MoveKind;
+/** What the lead offers. ‘Next’ is another one at each screen, and the clicker presses it, too. */
+export interface LessonButton {
+  readonly kind: ButtonKind;
   /** The button's text. The class may read it on the projector, so it gives no answer away. */
   readonly label: string;
   readonly command: Command;
   readonly guard: Guard;
 }
 
-export interface Moves {
+export interface LessonButtons {
   /** Null if there's nothing to go on to, or not yet. */
-  readonly next: Move | null;
+  readonly next: LessonButton | null;
   /** What has to arrive before ‘Next’ can do anything, except to stop waiting. */
   readonly waitsFor: 'a download' | 'the class' | 'the players' | 'the round’s end' | null;
-  readonly back: Move | null;
-  /** The moves that have buttons of their own. */
-  readonly more: readonly Move[];
+  readonly back: LessonButton | null;
+  /** The buttons beside ‘Next’ and ‘Back’. */
+  readonly more: readonly LessonButton[];
 }
 
 export interface Press {
-  readonly move: 'next' | MoveKind | PickedCommand;
+  readonly button: 'next' | ButtonKind | PickedCommand;
   /** The position that the teacher was looking at. Null for a script, whose calls need no guard. */
   readonly seen: string | null;
 }
 
 /** All that a page needs to draw the lesson's buttons. */
-export interface Controls extends Moves {
+export interface Controls extends LessonButtons {
   readonly position: string;
   /** The lesson is an earlier class's, so pages show nothing of it. */
   readonly hasClassEnded: boolean;
   /** The teacher has pressed ‘Next’ on a plan's last screen. The leading page then saves the lesson as a file. */
   readonly isSaved: boolean;
-  /** A guarded move would come too soon: the lesson has only just moved, or has only just asked for a second press. */
+  /** A press of a guarded button would come too soon: the lesson has only just moved, or has only just asked for a second press. */
   readonly isPausing: boolean;
-  /** Asks for a move's second press. */
+  /** Asks for a button's second press. */
   readonly confirmation: { readonly isForNext: boolean; readonly prompt: string } | null;
-  /** Why the latest move has failed. For the console, it may begin with a code and a colon. */
+  /** Why the latest press has failed. For the console, it may begin with a code and a colon. */
   readonly problem: string | null;
 }
 
-/** Whether a move would cut short what is still at work. Pages don't invite to such a move. */
-export const cutsShort = (move: Move | null): boolean =>
-  move?.kind === 'stop gathering' || move?.kind === 'leave behind' || move?.kind === 'end early';
+/** Whether a button would cut short what is still at work. Pages don't invite to press it. */
+export const cutsShort = (button: LessonButton | null): boolean =>
+  button?.kind === 'stop gathering' || button?.kind === 'leave behind' || button?.kind === 'end early';
 
 /** The text of the button ‘Next’, on every page that has one. Null if it has nothing to offer. */
 export function nextButtonText({ next, waitsFor, confirmation }: Controls): string | null {
@@ -137,13 +138,13 @@ export function nextButtonText({ next, waitsFor, confirmation }: Controls): stri
   return next && `Next: ${next.label}`;
 }
 
-/** Whether a press of this move would be ignored just now. */
-export const isTooSoonFor = (move: Move | null, { isPausing }: Controls): boolean =>
-  isPausing && move?.guard !== 'none';
+/** Whether a press of this button would be ignored just now. */
+export const isTooSoonFor = (button: LessonButton | null, { isPausing }: Controls): boolean =>
+  isPausing && button?.guard !== 'none';
 
 /** The sentence of a problem, for a page. */
 export const problemText = (problem: string): string => problem.replace(/^[a-z-]+: /, '');
 
-/** The move of this kind, if it's on offer. */
-export const moveOfKind = ({ next, back, more }: Moves, kind: MoveKind): Move | null =>
-  [next, back, ...more].find((move) => move?.kind === kind) ?? null;
+/** The button of this kind, if it's on offer. */
+export const buttonOfKind = ({ next, back, more }: LessonButtons, kind: ButtonKind): LessonButton | null =>
+  [next, back, ...more].find((button) => button?.kind === kind) ?? null;

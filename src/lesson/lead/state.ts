@@ -10,7 +10,7 @@ import { MAX_EDITION } from '../../room/protocol-options.ts';
 import { INITIAL_ROOM_STATE, type RoomState } from '../../room/room-state.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
-import type { Command, MoveKind, Press } from './press.ts';
+import type { Command, ButtonKind, Press } from './press.ts';
 import { type Attendance, NO_ATTENDANCE, type Presence } from './presence.ts';
 import type { ClassRound } from '../../room/activity/class-round.ts';
 import type { ClassSeen, ClassStep } from '../lab-kit/class-play.ts';
@@ -156,13 +156,13 @@ export interface LeadState extends Omit<Observation, 'presence'> {
   readonly attendance: Attendance;
   /** Where the lesson is (`positionOf`), and since when. */
   readonly position: { readonly key: string; readonly since: Milliseconds };
-  /** A move that has been pressed once, and needs a second press. `pressedAt` is the time of the latest press. */
+  /** A button that has been pressed once, and needs a second press. `pressedAt` is the time of the latest press. */
   readonly unconfirmed: {
-    readonly kind: MoveKind | null;
+    readonly kind: ButtonKind | null;
     readonly command: Command;
     readonly pressedAt: Milliseconds;
   } | null;
-  /** Why the latest move has failed. It's forgotten as soon as the lesson moves. */
+  /** Why the latest press has failed. It's forgotten as soon as the lesson moves. */
   readonly problem: string | null;
   /** Whether the lesson has been saved on this screen. */
   readonly isSaved: boolean;

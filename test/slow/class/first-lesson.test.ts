@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
-import type { MoveKind } from '#src/lesson/lead/press.ts';
+import type { ButtonKind } from '#src/lesson/lead/press.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import { expectItsPoint } from '../../support/virtual/first-lesson.ts';
@@ -18,7 +18,7 @@ test('28 students get through the first lesson with one key, while another third
   await teacher.order((orders) => orders.plan(plan));
 
   /** Presses ‘Next’. Unless that brings a result, it costs no phone more than 3 kB. */
-  async function next(kind?: MoveKind): Promise<void> {
+  async function next(kind?: ButtonKind): Promise<void> {
     await teacher.offers(kind);
     const [{ result }, before] = [room.server.roomState, students.map(({ line }) => line.roomStateBytes)];
     await teacher.next(kind);
@@ -45,7 +45,7 @@ test('28 students get through the first lesson with one key, while another third
     await next('answers');
     while ((await teacher.offers()).kind === 'brief') await next('brief');
     await next('play');
-    while (teacher.nextMove?.kind === 'class step') await room.pass(WRITING_MS).then(() => next('class step'));
+    while (teacher.nextButton?.kind === 'class step') await room.pass(WRITING_MS).then(() => next('class step'));
     const { name, players, isDisturbed, dropoutNames } = await teacher.reaches('result');
     expect({ name, isDisturbed, dropoutNames }).toEqual({ name, isDisturbed: false, dropoutNames: [] });
     expectItsPoint(teacher.shows.activity!);
@@ -55,7 +55,7 @@ test('28 students get through the first lesson with one key, while another third
     ).toEqual([]);
     expect(asleep.filter(({ id }) => players.flat().includes(id))).toEqual([]);
     for (const student of awake) await student.reaches('result');
-    while (!['step', undefined].includes(teacher.nextMove?.kind)) await next();
+    while (!['step', undefined].includes(teacher.nextButton?.kind)) await next();
   }
 
   // The students get the live class: they may pull plugs although the switch is off, and ‘Next’ splits nothing.

@@ -113,6 +113,6 @@ test('one key plays two labs and the board, and a reload in a round goes on wher
   }
   await teacher.next('step');
   await room.until('a phone without the board', () => student.shows.activity === null);
-  expect([teacher.shows.plan!.itemIndex, teacher.nextMove?.kind]).toEqual([steps.length, 'save']);
+  expect([teacher.shows.plan!.itemIndex, teacher.nextButton?.kind]).toEqual([steps.length, 'save']);
   expect(teacher.shows.rounds.map(({ name }) => name)).toEqual(['did-it-arrive', 'two-generals', ...CLASS_LABS]);
 });

@@ -55,7 +55,7 @@ async function play(lab: string, mishap: Mishap | null) {
     const { chooserIds } = teacher.shows.activity!;
     const isLastToMove = chooserIds.length > 0 && chooserIds.every((id) => id === culprit.id);
     // The culprit may move just before the first press. The teacher then confirms nothing else.
-    const isPressed = mishap !== null && isLastToMove && teacher.nextMove?.kind === 'stop waiting';
+    const isPressed = mishap !== null && isLastToMove && teacher.nextButton?.kind === 'stop waiting';
     if (isPressed) await teacher.press('PageDown');
     await room.pass(isPressed ? CONFIRMATION_MS.min + LOOK_EVERY_MS : LOOK_EVERY_MS);
   }

@@ -84,7 +84,7 @@ describe('MOVE-4 looking changes nothing', () => {
     expect(teacher.shows.activity!.answeredCount).toBe(2);
     expect(students[0].shows.activity).toMatchObject({ round: number, phase: 'play' });
     const { result } = await students[0].reaches('result');
-    while (teacher.nextMove?.kind === 'forward') await teacher.next('forward');
+    while (teacher.nextButton?.kind === 'forward') await teacher.next('forward');
     expect(teacher.shows.activity).toMatchObject({ round: number, phase: 'result', result, unfolding: { index: 0 } });
     await teacher.back();
     expect(teacher.shows.activity!.phase).toBe('answers');
@@ -421,7 +421,7 @@ describe('LEAD-11 the next class isn’t greeted with the last one’s result', 
     await room.until('the offer', () => {
       if (newcomer.isLoaded) expect(newcomer.shows.activity).toBeNull();
       expect(teacher.shows.activity).toBeNull();
-      return teacher.nextMove?.kind === 'new class' && newcomer.isLoaded && teacher.stateOf(newcomer) === 'joined';
+      return teacher.nextButton?.kind === 'new class' && newcomer.isLoaded && teacher.stateOf(newcomer) === 'joined';
     });
     expect(teacher.content.pageState.cover.isShown).toBe(true);
     await teacher.next('new class');

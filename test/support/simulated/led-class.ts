@@ -169,8 +169,8 @@ export class LedClass {
   }
 
   /** As the console presses: no guard holds it back. */
-  press(move: Press['move']): void {
-    this.#dispatch(this.leader, { type: 'press', press: { move, seen: null } });
+  press(button: Press['button']): void {
+    this.#dispatch(this.leader, { type: 'press', press: { button, seen: null } });
   }
 
   open(lab: TeamLab): void {

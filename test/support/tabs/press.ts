@@ -16,7 +16,7 @@ export async function download(page: Page, name: string): Promise<string> {
   return readFile(await saved.path(), 'utf8');
 }
 
-/** For a move that can't be undone. Its button is disabled until a second press counts, and a click waits for that. */
+/** For a press that can't be undone. Its button is disabled until a second press counts, and a click waits for that. */
 export async function pressTwice(page: Page, name: string): Promise<void> {
   await press(page, name);
   await sees(page, 'confirmation');

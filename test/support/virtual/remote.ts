@@ -1,5 +1,5 @@
 import type { RemoteContact, RemoteSession } from '#client/session/remote/remote.svelte.ts';
-import type { MoveKind } from '#src/lesson/lead/press.ts';
+import type { ButtonKind } from '#src/lesson/lead/press.ts';
 import { Device, Page } from './browser.ts';
 import { ServerLine } from './stand-ins/websocket.ts';
 import type { VirtualClass } from './virtual-class.ts';
@@ -41,19 +41,19 @@ export class Remote {
   }
 
   /** Taps once, whatever the phone shows. */
-  tap(move: 'next' | 'back'): Promise<void> {
-    return this.act((session) => session.press(move));
+  tap(button: 'next' | 'back'): Promise<void> {
+    return this.act((session) => session.press(button));
   }
 
-  /** Waits until ‘Next’ offers this kind of move and doesn't pause. */
-  async offers(kind: MoveKind): Promise<void> {
+  /** Waits until ‘Next’ offers this kind of button and doesn't pause. */
+  async offers(kind: ButtonKind): Promise<void> {
     await this.#room.until(`the remote to offer ${kind}`, () => {
       const { next, isPausing } = this.session.prompter!.controls;
       return next?.kind === kind && !isPausing;
     });
   }
 
-  async next(kind: MoveKind): Promise<void> {
+  async next(kind: ButtonKind): Promise<void> {
     await this.offers(kind);
     await this.tap('next');
   }

@@ -6,7 +6,7 @@ import type { StudentActivityView } from '#client/session/student/snapshot/activ
 import type { StudentSnapshot } from '#client/session/student/snapshot/student-snapshot.ts';
 import type { TeacherConsole } from '#client/session/teacher/console-teacher.ts';
 import { CONFIRMATION_MS } from '#src/lesson/lead/next-and-back.ts';
-import { type Controls, type Move, type MoveKind, moveOfKind, type Press } from '#src/lesson/lead/press.ts';
+import { type Controls, type LessonButton, type ButtonKind, buttonOfKind, type Press } from '#src/lesson/lead/press.ts';
 import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import type { ServerRoomRecord } from '#signaling/rooms/stored-room.ts';
@@ -404,7 +404,7 @@ export class TeacherWindow extends Tab<TeacherPage> {
     return this.shows.controls;
   }
 
-  get nextMove(): Move | null {
+  get nextButton(): LessonButton | null {
     return this.controls?.next ?? null;
   }
 
@@ -417,8 +417,8 @@ export class TeacherWindow extends Tab<TeacherPage> {
     return this.act((content) => content.pressKey(key));
   }
 
-  /** Waits until ‘Next’ offers this kind of move, makes it by the clicker as a calm teacher would, and waits for it. */
-  async next(kind?: MoveKind): Promise<void> {
+  /** Waits until ‘Next’ offers this kind of button, presses it by the clicker as a calm teacher would, and waits for it. */
+  async next(kind?: ButtonKind): Promise<void> {
     await this.#make(await this.offers(kind), () => this.press('PageDown'));
   }
 
@@ -426,31 +426,31 @@ export class TeacherWindow extends Tab<TeacherPage> {
     await this.#make(await this.#offersButton('back'), () => this.press('PageUp'));
   }
 
-  /** Makes a move that has a button of its own. */
-  async click(kind: MoveKind): Promise<void> {
+  /** Clicks one of the buttons beside ‘Next’. */
+  async click(kind: ButtonKind): Promise<void> {
     await this.#make(await this.#offersButton(kind), () => this.choose(kind));
   }
 
   /** Clicks once, on a button or on an item of a list, whatever the page shows. */
-  choose(move: Press['move']): Promise<void> {
-    return this.act(({ pageState }) => pageState.press(move));
+  choose(button: Press['button']): Promise<void> {
+    return this.act(({ pageState }) => pageState.press(button));
   }
 
-  offers(kind?: MoveKind): Promise<Move> {
+  offers(kind?: ButtonKind): Promise<LessonButton> {
     return this.room.until(`‘Next’ to offer ${kind ?? 'something'}`, () => {
-      const next = this.isLoaded ? this.nextMove : null;
+      const next = this.isLoaded ? this.nextButton : null;
       return (kind === undefined || next?.kind === kind) && this.#unlessPausing(next);
     });
   }
 
-  #offersButton(kind: MoveKind): Promise<Move> {
+  #offersButton(kind: ButtonKind): Promise<LessonButton> {
     return this.room.until(`a button for ‘${kind}’`, () =>
-      this.#unlessPausing(this.controls && moveOfKind(this.controls, kind)),
+      this.#unlessPausing(this.controls && buttonOfKind(this.controls, kind)),
     );
   }
 
-  #unlessPausing(move: Move | null): Move | null {
-    return move && (move.guard === 'none' || !this.controls!.isPausing) ? move : null;
+  #unlessPausing(button: LessonButton | null): LessonButton | null {
+    return button && (button.guard === 'none' || !this.controls!.isPausing) ? button : null;
   }
 
   /** Uses `netsplit.teacher`, and waits until the page shows what has come of it. */
@@ -483,7 +483,7 @@ export class TeacherWindow extends Tab<TeacherPage> {
   async playWithoutWaiting(): Promise<TeacherActivityView> {
     const isOver = () => this.shows.activity?.phase === 'result';
     for (;;) {
-      await this.room.until('an open move, or the result', () => isOver() || this.nextMove?.kind === 'stop waiting');
+      await this.room.until('an open move, or the result', () => isOver() || this.nextButton?.kind === 'stop waiting');
       if (isOver()) return this.reaches('result');
       await this.next('stop waiting');
     }
@@ -504,7 +504,7 @@ export class TeacherWindow extends Tab<TeacherPage> {
     await this.offers('step');
   }
 
-  async #make({ guard }: Move, pressOnce: () => Promise<void>): Promise<void> {
+  async #make({ guard }: LessonButton, pressOnce: () => Promise<void>): Promise<void> {
     await pressOnce();
     if (guard === 'twice') {
       await this.room.pass(CONFIRMATION_MS.min + REACTION_MS);

@@ -12,7 +12,7 @@
   import Button from '../../../ui/Button.svelte';
   import { shortNameList } from '../../../views/words/sentences.ts';
   import StepList from '../../../views/round/StepList.svelte';
-  import MoveButton from '../presenting/MoveButton.svelte';
+  import OfferedButton from '../presenting/OfferedButton.svelte';
   import { variantItemsOf } from '../../../views/round/variant-items.ts';
 
   /**
@@ -26,14 +26,14 @@
       readonly controls: Controls | null;
       /** The panel shows an earlier screen. Its buttons would act on where the class is, so they're left out. */
       readonly isLookingBack: boolean;
-      press(move: Press['move']): unknown;
+      press(button: Press['button']): unknown;
     } | null;
     /** More buttons, for the bottom of the panel. */
     children?: Snippet;
   }
   const { activity, lesson, children }: Props = $props();
   const controls = $derived(lesson?.isLookingBack ? null : (lesson?.controls ?? null));
-  const onpress = (move: Press['move']) => lesson?.press(move);
+  const onpress = (button: Press['button']) => lesson?.press(button);
 
   /** A question of the teacher's own has no round to play. */
   const isQuestion = $derived(activity.name === OWN_QUESTION);
@@ -168,11 +168,11 @@
 {/if}
 {#if lesson}
   <section class="go main">
-    <MoveButton kind="end early" look="normal" {controls} {onpress} />
-    <MoveButton kind="ask again" {controls} {onpress} />
-    <MoveButton kind="play again" {controls} {onpress} />
+    <OfferedButton kind="end early" look="normal" {controls} {onpress} />
+    <OfferedButton kind="ask again" {controls} {onpress} />
+    <OfferedButton kind="play again" {controls} {onpress} />
     {@render children?.()}
-    <MoveButton kind="close" {controls} {onpress} />
+    <OfferedButton kind="close" {controls} {onpress} />
   </section>
 {/if}
 

@@ -3,7 +3,7 @@
   import { type Lens, LENS_TITLES, LENSES } from '#src/room/live/live-class.ts';
   import Choice from '../../../ui/Choice.svelte';
 
-  const { lens, onpress }: { lens: Lens; onpress: (move: Press['move']) => unknown } = $props();
+  const { lens, onpress }: { lens: Lens; onpress: (button: Press['button']) => unknown } = $props();
 </script>
 
 <div>

@@ -8,7 +8,7 @@
   import Button from '../../../ui/Button.svelte';
   import LensChoice from '../live/LensChoice.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
-  import MoveButton from './MoveButton.svelte';
+  import OfferedButton from './OfferedButton.svelte';
   import NextButton from './NextButton.svelte';
   import SecondWindowButton from './SecondWindowButton.svelte';
   import { classWallOf } from '#src/room/class-faults.ts';
@@ -35,7 +35,7 @@
     activity && (presenter.isSecondWindow || activity.phase !== 'answers') ? handbookNotesAt(activity) : [],
   );
   const notes = $derived([item?.notes ?? [], labNotes].flat().join('\n'));
-  const onpress = (move: Press['move']) => pageState.press(move);
+  const onpress = (button: Press['button']) => pageState.press(button);
 
   const WHILE_LOOKING_BACK = { ask: 'The vote is still open.', play: 'The round runs on.', answers: '', result: '' };
   const meanwhileText = $derived.by(() => {
@@ -105,10 +105,10 @@
             Students
           </Button>
         {/if}
-        {#if live}<MoveButton kind="close" {controls} {onpress} />{/if}
-        <MoveButton kind="keep class" {controls} {onpress} />
-        <MoveButton kind="last slide" title="The whole picture (End)" {controls} {onpress} />
-        <MoveButton kind="back" title="← or Page Up" {controls} {onpress} />
+        {#if live}<OfferedButton kind="close" {controls} {onpress} />{/if}
+        <OfferedButton kind="keep class" {controls} {onpress} />
+        <OfferedButton kind="last slide" title="The whole picture (End)" {controls} {onpress} />
+        <OfferedButton kind="back" title="← or Page Up" {controls} {onpress} />
       </div>
     </div>
     <div class={['onward', { confirming: controls?.confirmation?.isForNext }]}>

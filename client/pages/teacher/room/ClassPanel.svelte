@@ -10,7 +10,7 @@
   import HiddenList from '../hiding/HiddenList.svelte';
   import UnplugSwitch from '../network/UnplugSwitch.svelte';
   import LeadNotice from '../presenting/LeadNotice.svelte';
-  import MoveButton from '../presenting/MoveButton.svelte';
+  import OfferedButton from '../presenting/OfferedButton.svelte';
   import FieldReport from './FieldReport.svelte';
   import RecordingPanel from './RecordingPanel.svelte';
   import RoomSettings from './RoomSettings.svelte';
@@ -110,7 +110,12 @@
 <section class="stack">
   <p class="muted">A new class starts afresh in this room: without results, faults or simulated students.</p>
   <p>
-    <MoveButton kind="new class" look="normal" controls={snapshot.controls} onpress={(kind) => actions.press(kind)} />
+    <OfferedButton
+      kind="new class"
+      look="normal"
+      controls={snapshot.controls}
+      onpress={(kind) => actions.press(kind)}
+    />
   </p>
 </section>
 <LeadNotice place="panel" {snapshot} {actions} />

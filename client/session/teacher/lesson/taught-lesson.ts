@@ -156,7 +156,7 @@ export class TaughtLesson {
     await this.#runner?.whatIfCheck;
   }
 
-  /** Resolves when the move has been made, or ignored: to null, or to a sentence that says why it has failed. */
+  /** Resolves when the press has been carried out, or ignored: to null, or to a sentence that says why it has failed. */
   async press(press: Press): Promise<string | null> {
     const refusal = await this.#send({ do: 'press', press });
     const status = refusal ? null : await this.#statusOnce(({ controls }) => !isWorking(controls));
@@ -164,21 +164,21 @@ export class TaughtLesson {
   }
 
   /**
-   * Makes a move for a script. It needs no pause and no confirmation, and waits until the move is on offer.
-   * @throws if the move fails
+   * Presses a button for a script. It needs no pause and no confirmation, and waits until the button is on offer.
+   * @throws if the press fails
    */
-  async perform(move: Press['move']): Promise<void> {
+  async perform(button: Press['button']): Promise<void> {
     const pressAndCheck = async (): Promise<void> => {
-      const problem = await this.press({ move, seen: null });
+      const problem = await this.press({ button, seen: null });
       if (problem !== null) throw new Error(problem);
     };
-    if (typeof move !== 'string' || move === 'close' || move === 'new class') return pressAndCheck();
+    if (typeof button !== 'string' || button === 'close' || button === 'new class') return pressAndCheck();
     return this.#scriptQueue.add(async () => {
       const controls = await this.settledControls();
       // A round is starting or ending already, so this call only waits for that.
       const isUnderWay = controls?.waitsFor === 'the players' || controls?.waitsFor === 'the round’s end';
-      if (move !== 'back') await this.#statusOnce((status) => status.controls.waitsFor === null);
-      if (move === 'back' || !isUnderWay) await pressAndCheck();
+      if (button !== 'back') await this.#statusOnce((status) => status.controls.waitsFor === null);
+      if (button === 'back' || !isUnderWay) await pressAndCheck();
     });
   }
 
@@ -336,5 +336,5 @@ export class TaughtLesson {
   }
 }
 
-/** Whether a move is still being made. Waiting for a class that is on its way back is no part of one. */
+/** Whether a press is still being carried out. Waiting for a class that is on its way back is no part of one. */
 const isWorking = ({ waitsFor }: Controls) => waitsFor !== null && waitsFor !== 'the class';

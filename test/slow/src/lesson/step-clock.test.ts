@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { update } from '#src/lesson/lead/lead.ts';
-import { CONFIRMATION_MS, moves } from '#src/lesson/lead/next-and-back.ts';
+import { CONFIRMATION_MS, offeredButtons } from '#src/lesson/lead/next-and-back.ts';
 import { STUCK_AFTER_MS } from '#src/lesson/lead/step-clock.ts';
 import { LedClass, MODEL_LABS } from '../../../support/simulated/led-class.ts';
 
@@ -75,13 +75,13 @@ test('a second press confirms the first, although the last student has moved in 
   const { leader } = room;
   leader.state = update(leader.state, {
     type: 'press',
-    press: { move: 'next', seen: leader.state.position.key },
+    press: { button: 'next', seen: leader.state.position.key },
   }).state;
   part.choosesAt = 0;
   room.time.runFor(CONFIRMATION_MS.min);
-  expect(moves(leader.state).next?.kind).toBe('stop waiting');
+  expect(offeredButtons(leader.state).next?.kind).toBe('stop waiting');
   room.time.runFor(CONFIRMATION_MS.max);
-  expect(moves(leader.state).next?.kind).toBe('end early');
+  expect(offeredButtons(leader.state).next?.kind).toBe('end early');
 });
 
 test('no group is left behind once the teacher has injected a fault', () => {

@@ -118,11 +118,11 @@ class Monkey {
         return `${window.title} goes to step ${index + 1}`;
       }
       case 'another button': {
-        const move = oneOf(window?.controls?.more ?? []);
-        if (!window || !move) return;
+        const button = oneOf(window?.controls?.more ?? []);
+        if (!window || !button) return;
         this.#checker.hasLeftPlan = true;
-        await this.#confirm(window, move.kind);
-        return `${window.title} clicks ‘${move.label}’`;
+        await this.#confirm(window, button.kind);
+        return `${window.title} clicks ‘${button.label}’`;
       }
       case 'list or text': {
         if (!window) return;
@@ -197,7 +197,7 @@ class Monkey {
   }
 
   async #press(window: TeacherWindow, key: string): Promise<string> {
-    const what = key === 'PageDown' ? `Next (${window.nextMove?.label})` : key === 'PageUp' ? 'Back' : key;
+    const what = key === 'PageDown' ? `Next (${window.nextButton?.label})` : key === 'PageUp' ? 'Back' : key;
     await window.press(key);
     return `${window.title} presses ${what}`;
   }
@@ -231,10 +231,10 @@ class Monkey {
   }
 
   /** Clicks, and does so again if the page asks for that. */
-  async #confirm(window: TeacherWindow, move: Press['move']): Promise<void> {
-    await window.choose(move);
+  async #confirm(window: TeacherWindow, button: Press['button']): Promise<void> {
+    await window.choose(button);
     await this.#pass(CONFIRMATION_MS.min + 2 * LOOK_EVERY_MS);
-    if (window.controls?.confirmation) await window.choose(move);
+    if (window.controls?.confirmation) await window.choose(button);
   }
 
   /** Students answer, choose and write by themselves. This is whatever else their page offers. */
@@ -283,7 +283,7 @@ class Monkey {
         () => problemIn(room, this.#checker),
         name === 'a round ends' ? ROUND_MS : EVENTUALLY_MS,
       );
-    if (teacher.nextMove === null || this.#checker.broken.size > 0) return;
+    if (teacher.nextButton === null || this.#checker.broken.size > 0) return;
     if ((await teacher.offers()).guard === 'twice') return;
     const before = positionOf(teacher);
     this.#tell(await this.#press(teacher, 'PageDown'));
@@ -302,7 +302,7 @@ class Monkey {
       if (waitedMs > withinMs) return this.#checker.fail(invariant, String(problem()));
       await this.#pass(LOOK_EVERY_MS);
       if (invariant !== 'a round ends' || waitedMs % PATIENCE_MS > 0) continue;
-      const kind = teacher.nextMove?.kind;
+      const kind = teacher.nextButton?.kind;
       if (kind !== 'stop waiting' && kind !== 'forward') continue;
       await this.#confirm(teacher, kind);
       this.#tell(`the teacher clicks ‘${kind}’`);

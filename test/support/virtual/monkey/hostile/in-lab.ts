@@ -62,7 +62,7 @@ async function teachUntil(attacked: AttackedRoom, isSo: () => boolean): Promise<
   let [lastPosition, stuckMs] = ['', 0];
   for (let waitedMs = 0; waitedMs < ROUND_MS; waitedMs += PATIENCE_MS) {
     if (await attacked.within(PATIENCE_MS, isSo)) return true;
-    const kind = teacher.nextMove?.kind;
+    const kind = teacher.nextButton?.kind;
     const position = progressOf(attacked);
     stuckMs = position === lastPosition ? stuckMs + PATIENCE_MS : 0;
     lastPosition = position;

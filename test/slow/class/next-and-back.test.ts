@@ -47,8 +47,8 @@ describe('whatever is open goes to its end, and then the plan or the course goes
       return activity?.phase ?? exercise?.kind ?? (live && teacher.shows.live!.activity.lens);
     };
     const forwards = [];
-    await room.until('the plan', () => teacher.nextMove);
-    while (teacher.nextMove !== null) forwards.push(await teacher.next().then(onPhone));
+    await room.until('the plan', () => teacher.nextButton);
+    while (teacher.nextButton !== null) forwards.push(await teacher.next().then(onPhone));
     // The live class takes three presses: to open it, to split it and to heal it. The last one saves the lesson.
     const live = Array(3).fill('leader');
     expect(forwards).toEqual(['ask', 'answers', 'result', 'example', 'merged example', 'puzzle', ...live, null, null]);
