@@ -1,6 +1,6 @@
 import type { TeacherSnapshot } from '#client/session/teacher/teacher-snapshot.ts';
 import { CLASS_ENDS_AFTER_MS } from '#src/lesson/lead/class.ts';
-import type { Command, ButtonKind } from '#src/lesson/lead/press.ts';
+import type { LessonCommand, ButtonKind } from '#src/lesson/lead/press.ts';
 import type { LeadState, OpenLab } from '#src/lesson/lead/state.ts';
 import { BLANK_LAB } from '#src/room/activity/activity.ts';
 import { NO_LESSON } from '#src/room/lesson.ts';
@@ -32,7 +32,7 @@ function classAt(activityName: string, lead: Partial<LeadState> = {}, back = 0):
   return snapshot(CLASS, { activity: view, roomState, controls });
 }
 
-const afterOnePress = (kind: ButtonKind, command: Command) =>
+const afterOnePress = (kind: ButtonKind, command: LessonCommand) =>
   classAt('play', { unconfirmed: { kind, command, pressedAt: 0 } });
 
 export const LESSONS: ReadonlyMap<string, () => TeacherSnapshot> = new Map([

@@ -30,7 +30,7 @@ import {
   mdiTshirtCrew,
   mdiUmbrella,
 } from '@mdi/js';
-import type { ListEngine, ReplicaSummary, ThingFate, Thing } from '#src/protocols/board/shared-list.ts';
+import type { ListEngine, ReplicaSummary, ThingFate, ListThing } from '#src/protocols/board/shared-list.ts';
 import type { Tone } from '#src/room/slides/slide.ts';
 import type { Ink } from '../slides/layout/marks.ts';
 import { framed, type Piece, roundSign } from '../slides/layout/pieces.ts';
@@ -38,7 +38,7 @@ import { SIGN_SIZE } from '../slides/signs.ts';
 
 /** The marks and words that the projector and the phones share in the live class. A thing is a tile with its picture. */
 
-const THING_PATHS: { readonly [Name in Thing['name']]: string } = {
+const THING_PATHS: { readonly [Name in ListThing['name']]: string } = {
   edit: mdiFormatText,
   anchor: mdiAnchor,
   apple: mdiFoodApple,
@@ -71,7 +71,7 @@ const THING_PATHS: { readonly [Name in Thing['name']]: string } = {
 };
 
 export interface TileLook {
-  readonly name: Thing['name'];
+  readonly name: ListThing['name'];
   readonly tone?: Tone;
   readonly fate?: ThingFate;
 }

@@ -4,7 +4,15 @@ import { say, textOf, type Words } from '../../room/slides/words.ts';
 import type { LabDefinition } from './contract.ts';
 import type { SeenMessage } from './history.ts';
 import { ANSWER_SUFFIX, messageFieldsOf, pillOf } from './label.ts';
-import { type CompleteLook, type Look, type Pill, type Reporter, type ReportLook, type Role, wordsOf } from './look.ts';
+import {
+  type CompleteLook,
+  type Look,
+  type Pill,
+  type ReportingPlayer,
+  type ReportLook,
+  type Role,
+  wordsOf,
+} from './look.ts';
 import type { PlayerView } from './players.ts';
 import type { AnyLabTypes } from './protocol.ts';
 import { CRASHED } from './report.ts';
@@ -28,25 +36,25 @@ const MAX_HELD_THINGS = 2;
 export const thingOf = ({ text, tone, sign }: Pill): Thing => ({ text: wordsOf(text), tone, sign });
 
 /** Null if the node hasn't reported the field, or if that isn't drawn. */
-export function lookOfReport(looks: ReportLooks, self: Reporter<AnyLabTypes>, field: string): ReportLook | null {
+export function lookOfReport(looks: ReportLooks, self: ReportingPlayer<AnyLabTypes>, field: string): ReportLook | null {
   const value: unknown = self.reported[field];
   if (value === undefined) return null;
   return field === CRASHED ? CRASH : (looks[field]?.(value, self) ?? null);
 }
 
 /** In the order in which the lab lists them. */
-const looksOfReports = (looks: ReportLooks, self: Reporter<AnyLabTypes>): ReportLook[] =>
+const looksOfReports = (looks: ReportLooks, self: ReportingPlayer<AnyLabTypes>): ReportLook[] =>
   [...Object.keys(looks), CRASHED].flatMap((field) => lookOfReport(looks, self, field) ?? []);
 
 /** A node with all that it has reported, for its own phone and for slides. */
-export function revealedActor(looks: ReportLooks, self: Reporter<AnyLabTypes>): Actor {
+export function revealedActor(looks: ReportLooks, self: ReportingPlayer<AnyLabTypes>): Actor {
   const shown = looksOfReports(looks, self);
   if (shown.includes(CRASH)) return { id: self.id, state: 'crashed' };
   return { id: self.id, holds: shown.slice(-MAX_HELD_THINGS).map(thingOf) };
 }
 
 /** What a node has done, as sentences for its own student. */
-export const ownLinesOf = (looks: ReportLooks, self: Reporter<AnyLabTypes>): Words =>
+export const ownLinesOf = (looks: ReportLooks, self: ReportingPlayer<AnyLabTypes>): Words =>
   looksOfReports(looks, self).reduce<Words>(
     (lines, { did }) => (did ? say`${lines}${lines.length > 0 ? [' '] : []}You ${wordsOf(did)}.` : lines),
     [],

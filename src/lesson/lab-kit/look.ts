@@ -12,7 +12,10 @@ export interface Look<T extends LabTypes> extends Partial<Pictures<T>> {
   readonly role?: readonly Role[] | RoleOf<T>;
   /** What a node shows once it has reported a field. A field without an entry isn't drawn. */
   readonly reports?: {
-    readonly [Field in keyof T['reported']]?: (value: T['reported'][Field], self: Reporter<T>) => ReportLook | null;
+    readonly [Field in keyof T['reported']]?: (
+      value: T['reported'][Field],
+      self: ReportingPlayer<T>,
+    ) => ReportLook | null;
   };
   readonly messages?: MessageLooks<T>;
 }
@@ -39,7 +42,7 @@ export interface ReportLook extends Pill {
   readonly isPublic?: true;
 }
 
-export type Reporter<T extends LabTypes> = Pick<PlayerView<T>, 'id' | 'group' | 'reported'>;
+export type ReportingPlayer<T extends LabTypes> = Pick<PlayerView<T>, 'id' | 'group' | 'reported'>;
 
 /**
  * What is written on each type of message's arrow. The reply to `get` is `get-answer`. The default is the type, and null

@@ -22,7 +22,7 @@ import {
 } from './opening.ts';
 import { changeLiveClass } from './live.ts';
 import { awaitedPlayers, beginEnding, goOnWith, hurry } from './playing.ts';
-import type { Command } from './press.ts';
+import type { LessonCommand } from './press.ts';
 import { solutionAsResult } from './question.ts';
 import { continueStarting, withStartingTask } from './starting.ts';
 import {
@@ -44,7 +44,7 @@ import { goToStep, runningClassLabOf } from './class-play.ts';
 const NO_LAB = 'no-lab: No lab is open.';
 
 /** Carries out a button's command. `next-and-back.ts` has chosen it, and has checked that it suits the moment. */
-export function runCommand(state: LeadState, command: Command): Transition {
+export function runCommand(state: LeadState, command: LessonCommand): Transition {
   const { room } = state;
   const { activity } = room.lesson;
   switch (command.do) {
@@ -102,7 +102,7 @@ function writePlan(state: LeadState, plan: Plan | null, planIndex: number): Tran
 }
 
 /** What questions and both kinds of labs have in common. */
-function runVotedCommand(state: LeadState, command: Command, activity: VotedActivity): Transition {
+function runVotedCommand(state: LeadState, command: LessonCommand, activity: VotedActivity): Transition {
   const [teamLab, classLab] = [openTeamLabOf(state), openClassLabOf(state)];
   if (activity.kind !== 'question' && (teamLab ?? classLab) === null) return failure(state, NO_LAB);
   switch (command.do) {
@@ -136,7 +136,7 @@ function runVotedCommand(state: LeadState, command: Command, activity: VotedActi
 
 function runTeamLabCommand(
   state: LeadState,
-  command: Command,
+  command: LessonCommand,
   activity: TeamLabActivity,
   openLab: OpenLab,
 ): Transition {

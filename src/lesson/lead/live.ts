@@ -5,7 +5,7 @@ import { isSameJson } from '../../room/audience.ts';
 import { separates } from '../../room/faults.ts';
 import type { LessonChange } from '../../room/lesson.ts';
 import { liveSettingsSchema } from '../../room/live/live-class-schema.ts';
-import { DEFAULT_HOP_MS, type Lens, type LiveClass, type Seat, type Wire } from '../../room/live/live-class.ts';
+import { DEFAULT_HOP_MS, type Lens, type LiveClass, type GridSeat, type Wire } from '../../room/live/live-class.ts';
 import { cutsWithNewSeat, endSeatsOf, hasWire, isDown, linksOf, middleWall, wiresOf } from '../../room/live/seating.ts';
 import { electionNow, newElection } from './live-election.ts';
 import { availabilityOf, canPhonesRunAutomerge, isAttending, isOverdue, MAX_ARRIVING_MS } from './presence.ts';
@@ -103,7 +103,7 @@ function upToDate(state: LeadState, before: LiveClass): LiveClass {
   return { ...live, links: linksOf(live), election: electionNow(state, live) };
 }
 
-function seatNow({ attendance, now }: LeadState, seat: Seat, heals: number): Seat {
+function seatNow({ attendance, now }: LeadState, seat: GridSeat, heals: number): GridSeat {
   const { id } = seat;
   const node = attendance.nodes.find((each) => each.id === id);
   // A heal mends all that a node has reported before it, also if the node is asleep and hasn't heard of it.
@@ -125,9 +125,10 @@ function seatNow({ attendance, now }: LeadState, seat: Seat, heals: number): Sea
 }
 
 /** Returns whether a student or a link rule has cut the link between two seats. A cut outlasts a node that leaves. */
-function cutsAmong({ room, attendance }: LeadState, seats: readonly Seat[], before: readonly Wire[]) {
+function cutsAmong({ room, attendance }: LeadState, seats: readonly GridSeat[], before: readonly Wire[]) {
   const ruledOut = new Set(room.rules.flatMap(({ from, to, cut, blackhole }) => (cut || blackhole ? from + to : [])));
-  const isCutFrom = (from: Seat, to: Seat) => ruledOut.has(from.id + to.id) || attendance.reportsCut(from.id, to.id);
+  const isCutFrom = (from: GridSeat, to: GridSeat) =>
+    ruledOut.has(from.id + to.id) || attendance.reportsCut(from.id, to.id);
   return (wire: Wire): boolean => {
     const [a, b] = [seats[wire[0]]!, seats[wire[1]]!];
     if (a.state === 'absent' || b.state === 'absent') return hasWire(before, wire);

@@ -11,7 +11,7 @@ import { isBroken } from './live.ts';
 import { awaitedPlayers } from './playing.ts';
 import {
   type PickedCommand,
-  type Command,
+  type LessonCommand,
   type Controls,
   type Guard,
   type LiveChange,
@@ -211,7 +211,7 @@ const NEW_CLASS = button('new class', 'A new class', { do: 'new class' }, 'twice
 function moreButtons(state: LeadState): LessonButton[] {
   const { room, openLab, task } = state;
   const { activity, back } = room.lesson;
-  const leaving = (kind: ButtonKind, label: string, command: Command) =>
+  const leaving = (kind: ButtonKind, label: string, command: LessonCommand) =>
     button(kind, label, command, guardOfLeaving(state));
   const offered = [NEW_CLASS];
   if (activity === null) return offered;
@@ -237,7 +237,7 @@ function guardOfLeaving({ room: { lesson } }: LeadState): Guard {
   return activity?.kind === 'live' ? 'twice' : 'none';
 }
 
-function button(kind: ButtonKind, label: string, command: Command, guard: Guard = 'pause'): LessonButton {
+function button(kind: ButtonKind, label: string, command: LessonCommand, guard: Guard = 'pause'): LessonButton {
   return { kind, label, command, guard };
 }
 
@@ -267,7 +267,7 @@ function buttonOfPicked(state: LeadState, command: PickedCommand) {
   return { kind: null, command, guard: keepsActivity ? 'none' : guardOfLeaving(state) };
 }
 
-const CONSEQUENCES: { readonly [Name in Command['do']]?: string } = {
+const CONSEQUENCES: { readonly [Name in LessonCommand['do']]?: string } = {
   'end round': 'end the round early',
   'stop gathering': 'go on with those who are here',
   'choose for them': 'go on without waiting',
@@ -276,7 +276,7 @@ const CONSEQUENCES: { readonly [Name in Command['do']]?: string } = {
   'new class': 'clear this class’s results',
 };
 
-function promptOf({ room }: LeadState, command: Command): string {
+function promptOf({ room }: LeadState, command: LessonCommand): string {
   const leaving = room.lesson.activity?.kind === 'live' ? 'end the live class' : 'leave without a result';
   return `Press again to ${CONSEQUENCES[command.do] ?? leaving}`;
 }

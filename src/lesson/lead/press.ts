@@ -28,7 +28,7 @@ export type PickedCommand =
   /** Replaces the plan with a changed version of it, and stays at the same item if that's still there. */
   | { readonly do: 'revise plan'; readonly plan: Plan };
 
-export type Command =
+export type LessonCommand =
   | PickedCommand
   /** Makes the projector show the screen that is this many before the class's own. */
   | { readonly do: 'look back'; readonly screens: number }
@@ -91,7 +91,7 @@ export interface LessonButton {
   readonly kind: ButtonKind;
   /** The button's text. The class may read it on the projector, so it gives no answer away. */
   readonly label: string;
-  readonly command: Command;
+  readonly command: LessonCommand;
   readonly guard: Guard;
 }
 

@@ -10,7 +10,7 @@ import { MAX_EDITION } from '../../room/protocol-options.ts';
 import { INITIAL_ROOM_STATE, type RoomState } from '../../room/room-state.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { Refusal } from '../../node/wire/signaling-messages.ts';
-import type { Command, ButtonKind, Press } from './press.ts';
+import type { LessonCommand, ButtonKind, Press } from './press.ts';
 import { type Attendance, NO_ATTENDANCE, type Presence } from './presence.ts';
 import type { ClassRound } from '../../room/activity/class-round.ts';
 import type { ClassSeen, ClassStep } from '../lab-kit/class-play.ts';
@@ -159,7 +159,7 @@ export interface LeadState extends Omit<Observation, 'presence'> {
   /** A button that has been pressed once, and needs a second press. `pressedAt` is the time of the latest press. */
   readonly unconfirmed: {
     readonly kind: ButtonKind | null;
-    readonly command: Command;
+    readonly command: LessonCommand;
     readonly pressedAt: Milliseconds;
   } | null;
   /** Why the latest press has failed. It's forgotten as soon as the lesson moves. */

@@ -71,7 +71,7 @@ export const appending = (item: ThingName): BoardAction => ({
 export const thingNameOf = (action: BoardAction): ThingName | null =>
   action.do === 'insert' && action.key === LIST_KEY && isThingName(action.item) ? action.item : null;
 
-export interface Thing {
+export interface ListThing {
   /** That of the edit that has added it. */
   readonly id: EditId;
   /** If the class shares a text, the lenses follow each `edit` of it as they do a thing of the list. */
@@ -80,10 +80,10 @@ export interface Thing {
 }
 
 /** Pages go through the whole list several times a second. */
-const thingsByEdit = new WeakMap<Edit, Thing | null>();
+const thingsByEdit = new WeakMap<Edit, ListThing | null>();
 
 /** The thing that an edit adds. Null for any other edit, which only a student's console makes. */
-export function thingOf(edit: Edit): Thing | null {
+export function thingOf(edit: Edit): ListThing | null {
   const { action, number, author } = edit;
   if (!thingsByEdit.has(edit)) {
     const name = thingNameOf(action);
@@ -93,7 +93,7 @@ export function thingOf(edit: Edit): Thing | null {
   return thingsByEdit.get(edit)!;
 }
 
-export const thingsIn = (records: readonly { readonly edit: Edit }[]): Thing[] =>
+export const thingsIn = (records: readonly { readonly edit: Edit }[]): ListThing[] =>
   records.flatMap(({ edit }) => thingOf(edit) ?? []);
 
 /** A version vector as pages show it, with one count for all incarnations of a node. */
@@ -119,16 +119,16 @@ export type ThingFate = 'kept' | 'lost' | 'not given';
 export interface ReplicaSummary {
   readonly counts: { readonly [Fate in ThingFate]: number };
   /** The last things that have arrived, in that order. So all engines show the same ones, in the same places. */
-  readonly newest: readonly (Thing & { readonly fate: ThingFate })[];
+  readonly newest: readonly (ListThing & { readonly fate: ThingFate })[];
 }
 
 export function summaryOf(
-  things: readonly Thing[],
+  things: readonly ListThing[],
   engine: ListEngine,
   replica: ReadonlySet<EditId>,
   shownCount: number,
 ): ReplicaSummary {
-  const fateOf = ({ id }: Thing): ThingFate => (replica.has(id) ? 'kept' : engine === 'lww' ? 'lost' : 'not given');
+  const fateOf = ({ id }: ListThing): ThingFate => (replica.has(id) ? 'kept' : engine === 'lww' ? 'lost' : 'not given');
   const counts = { kept: 0, lost: 0, 'not given': 0 };
   for (const thing of things) counts[fateOf(thing)] += 1;
   return { counts, newest: things.slice(-shownCount).map((thing) => ({ ...thing, fate: fateOf(thing) })) };

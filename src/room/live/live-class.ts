@@ -22,7 +22,7 @@ export interface LiveClass {
   /** False in a class that is too large to download Automerge. The projector then replays the list in it, as it does every text. */
   readonly phonesRunAutomerge: boolean;
   /** A seat's index is its number, which says where it is (`placeOf`). */
-  readonly seats: readonly Seat[];
+  readonly seats: readonly GridSeat[];
   /** The teacher's faults. Those of wires belong to the seats, so they stay whoever comes or goes. A wall is a row of cuts. */
   readonly cuts: readonly Wire[];
   readonly slow: readonly Wire[];
@@ -75,7 +75,7 @@ export const MAX_PHONES_FOR_AUTOMERGE = 60;
 /** An `absent` node has left, or isn't linked yet. */
 export const SEAT_STATES = ['awake', 'asleep', 'absent'] as const;
 
-export interface Seat {
+export interface GridSeat {
   readonly id: NodeId;
   readonly state: (typeof SEAT_STATES)[number];
   /** Its node is unplugged or has crashed, or was when it went away. */

@@ -12,7 +12,7 @@ import {
   replicaOf,
   type ReplicaSummary,
   summaryOf,
-  type Thing,
+  type ListThing,
   THING_NAMES,
   type ThingName,
   thingNameOf,
@@ -29,9 +29,9 @@ import { MAX_PENDING_EDITS, type TabBoard } from '../board/tab-board.ts';
 /** What a phone shows of the list. */
 export interface OwnListView {
   /** The thing that this node has got last, and the neighbour that has sent it. That's null for its own. */
-  readonly latest: (Thing & { readonly from: NodeId | null }) | null;
+  readonly latest: (ListThing & { readonly from: NodeId | null }) | null;
   /** This student's latest thing, if last write wins has lost it. */
-  readonly ownLoss: Thing | null;
+  readonly ownLoss: ListThing | null;
   /** How many things of each node this one has. */
   readonly vector: { readonly [id: NodeId]: number };
   /** In place of a replica, there may be the reason why this phone has none. */

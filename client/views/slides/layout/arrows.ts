@@ -3,7 +3,7 @@ import { canSee, hasArrived } from '#src/room/slides/view.ts';
 import { arrowPaths } from '../../marks/arrow.ts';
 import { distance, type Point } from '../../marks/geometry.ts';
 import { boxAround, type Piece, roundSign, signPiece, THING_PX, thingPiece } from './pieces.ts';
-import type { Detail, LayoutContext, Sheet } from './sheet.ts';
+import type { LevelOfDetail, LayoutContext, Sheet } from './sheet.ts';
 
 /** Draws messages, on a stage and in a time diagram alike. */
 
@@ -36,7 +36,12 @@ export function trackBetween(from: Point, to: Point, bend = 0): Point[] {
 export const pathThrough = (points: readonly Point[]): string =>
   points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x.toFixed(1)} ${y.toFixed(1)}`).join('');
 
-export function drawArrows(sheet: Sheet, routes: readonly Route[], detail: Detail, context: LayoutContext): void {
+export function drawArrows(
+  sheet: Sheet,
+  routes: readonly Route[],
+  detail: LevelOfDetail,
+  context: LayoutContext,
+): void {
   const drawable = routes.filter(({ track }) => track.length * STEP_PX > 2 * HEAD_PX);
   if (!context.isLive) sheet.clashCount += routes.length - drawable.length;
   for (const { track } of drawable) sheet.tracks.push(track);
@@ -125,7 +130,7 @@ function endSignOf({ fate }: Arrow, crossPx: number): Piece | null {
 function drawThing(
   sheet: Sheet,
   { arrow, track, way, isOptional }: Route & { readonly way: readonly Point[]; readonly isOptional: boolean },
-  detail: Detail,
+  detail: LevelOfDetail,
   context: LayoutContext,
 ): boolean {
   const { cast, seenBy, isLive, isDense } = context;

@@ -17,7 +17,7 @@ import {
   textPiece,
   thingPiece,
 } from './pieces.ts';
-import { type Detail, grown, type LayoutContext, Sheet } from './sheet.ts';
+import { type LevelOfDetail, grown, type LayoutContext, Sheet } from './sheet.ts';
 import { drawRing } from './ring.ts';
 import { drawStage } from './stage.ts';
 import { drawTally } from './tally.ts';
@@ -65,7 +65,7 @@ const TEAMS_PX = 560;
 const LEGEND: Size = { width: FRAMES.slide.width, height: 42 };
 
 /** A slide keeps all names and things. */
-const DETAILS: readonly Detail[] = [
+const DETAILS: readonly LevelOfDetail[] = [
   { radius: 46 },
   { radius: 38 },
   { radius: 32 },
@@ -74,7 +74,7 @@ const DETAILS: readonly Detail[] = [
   { radius: 28 },
 ];
 
-const LIVE_DETAILS: readonly Detail[] = [
+const LIVE_DETAILS: readonly LevelOfDetail[] = [
   { radius: 42 },
   { radius: 34 },
   { radius: 28, hasShortArrows: true, isCompact: true },
@@ -94,7 +94,7 @@ const liveDetailsFor = ({ height }: Size, panels: readonly Panel[]) => {
 export const titleOf = ({ title, isImagined }: Panel): Words | undefined =>
   isImagined ? say`What if: ${title ?? []}` : title;
 
-function drawPanel(panel: Panel, box: Box, detail: Detail, context: LayoutContext): Omit<Drawing, keyof Size> {
+function drawPanel(panel: Panel, box: Box, detail: LevelOfDetail, context: LayoutContext): Omit<Drawing, keyof Size> {
   const { picture, isImagined, verdict } = panel;
   const frame = new Sheet(box);
   const inner = { ...grown(box, -PADDING_PX) };

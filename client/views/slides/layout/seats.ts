@@ -1,7 +1,7 @@
 import type { SeatsPicture } from '#src/room/slides/slide.ts';
 import { heightOf, widthOf } from '../../marks/geometry.ts';
 import { actorPiece, column, GAP_PX, LINE_PX, MIN_NAME_PX, namePiece, thingPiece, THING_PX } from './pieces.ts';
-import type { Detail, LayoutContext, Sheet } from './sheet.ts';
+import type { LevelOfDetail, LayoutContext, Sheet } from './sheet.ts';
 
 /** Lays out groups as rows of seats. */
 
@@ -11,7 +11,7 @@ const END_PX = 175;
 const MIN_WIDTH_FOR_TEXTS_PX = 1_000;
 const WALL_PX = 24;
 
-export function drawSeats(sheet: Sheet, { rows }: SeatsPicture, detail: Detail, { cast }: LayoutContext): void {
+export function drawSeats(sheet: Sheet, { rows }: SeatsPicture, detail: LevelOfDetail, { cast }: LayoutContext): void {
   const { box } = sheet;
   const isNarrow = widthOf(box) < MIN_WIDTH_FOR_TEXTS_PX;
   const endWidths = rows.flatMap(({ left, right }) =>

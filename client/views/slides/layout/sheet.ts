@@ -4,7 +4,7 @@ import type { Mark } from './marks.ts';
 import { boxAround, type Piece } from './pieces.ts';
 
 /** How much a picture shows. A panel tries less and less, until all of it has room. */
-export interface Detail {
+export interface LevelOfDetail {
   readonly radius: number;
   readonly hasShortArrows?: true;
   readonly hasShortHolds?: true;

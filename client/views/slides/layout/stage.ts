@@ -21,7 +21,7 @@ import {
   thingPiece,
   MIN_NAME_PX,
 } from './pieces.ts';
-import { boundsOf, type Detail, grown, placesAround, type LayoutContext, type Sheet } from './sheet.ts';
+import { boundsOf, type LevelOfDetail, grown, placesAround, type LayoutContext, type Sheet } from './sheet.ts';
 
 /** Lays out a stage. Messages run between its rows, so each actor's caption stands on the side that faces away. */
 
@@ -44,7 +44,7 @@ const MAX_QUEUE_PLACE_PX = 64;
 /** Room in front of a queue, for a caller and its message. */
 const CALLER_PX = 280;
 
-export function drawStage(sheet: Sheet, picture: StagePicture, detail: Detail, context: LayoutContext): void {
+export function drawStage(sheet: Sheet, picture: StagePicture, detail: LevelOfDetail, context: LayoutContext): void {
   const placed = placeActors(sheet, picture, detail, context);
   const wallX = drawWall(sheet, picture, placed);
   drawHulls(sheet, picture, placed, context.cast);
@@ -58,7 +58,7 @@ export function drawStage(sheet: Sheet, picture: StagePicture, detail: Detail, c
   }
 }
 
-function captionOf(actor: Actor, maxWidth: number, detail: Detail, { cast }: LayoutContext): Piece {
+function captionOf(actor: Actor, maxWidth: number, detail: LevelOfDetail, { cast }: LayoutContext): Piece {
   const name = maxWidth >= MIN_NAME_PX ? namePiece(actor, cast, maxWidth) : null;
   const role = actor.role && textPiece(shownText(actor.role, cast), { ink: name ? 'muted' : 'text' });
   const holds = (actor.holds ?? []).filter(({ sign }) => !detail.isCompact || !sign);
@@ -85,7 +85,7 @@ function drawBadge(sheet: Sheet, { holds = [] }: Actor, body: Box): void {
 function placeActors(
   sheet: Sheet,
   { rows, hulls = [] }: StagePicture,
-  detail: Detail,
+  detail: LevelOfDetail,
   context: LayoutContext,
 ): Placed[] {
   const { radius } = detail;

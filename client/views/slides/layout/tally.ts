@@ -1,7 +1,7 @@
 import type { TallyPicture } from '#src/room/slides/slide.ts';
 import { heightOf, widthOf } from '../../marks/geometry.ts';
 import { facePiece, GAP_PX, type Piece, row, textPiece, thingPiece } from './pieces.ts';
-import type { Detail, LayoutContext, Sheet } from './sheet.ts';
+import type { LevelOfDetail, LayoutContext, Sheet } from './sheet.ts';
 
 /** Lays out a tally. Each row has its count and its label, and below them the faces of as many groups as fit. */
 
@@ -12,7 +12,7 @@ const MIN_RADIUS_PX = 18;
 /** Room for ‘+ 75’. */
 const REST_PX = 70;
 
-export function drawTally(sheet: Sheet, { rows }: TallyPicture, detail: Detail, { cast }: LayoutContext): void {
+export function drawTally(sheet: Sheet, { rows }: TallyPicture, detail: LevelOfDetail, { cast }: LayoutContext): void {
   const { box } = sheet;
   // Single faces need no gap to tell their groups apart.
   const gapPx = rows.every(({ groups }) => groups.every(({ length }) => length === 1)) ? 2 : GROUP_GAP_PX;

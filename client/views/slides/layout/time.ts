@@ -18,7 +18,7 @@ import {
   thingPiece,
   boxAround,
 } from './pieces.ts';
-import { boundsOf, type Detail, type LayoutContext, type Sheet, placesAround } from './sheet.ts';
+import { boundsOf, type LevelOfDetail, type LayoutContext, type Sheet, placesAround } from './sheet.ts';
 
 /**
  * Lays out a time diagram: on a slide, under ‘What if …?’, in a puzzle or in an editor. Only a class's whole trace has too
@@ -61,7 +61,7 @@ function drawCut(sheet: Sheet, points: readonly Point[], left: number): Point[] 
 export function drawTime(
   sheet: Sheet,
   { lanes, arrows, until, cut, walls = [], ticks }: TimePicture,
-  detail: Detail,
+  detail: LevelOfDetail,
   context: LayoutContext,
 ): void {
   const { box } = sheet;

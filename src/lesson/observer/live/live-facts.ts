@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import type { ListEngine, Thing } from '../../../protocols/board/shared-list.ts';
+import type { ListEngine, ListThing } from '../../../protocols/board/shared-list.ts';
 import { type Edit, type EditId, hasSeenEdit, type VersionVector } from '../../../protocols/merge/edit.ts';
 import type { Standing } from '../../../protocols/raft/grid/standing.ts';
 import type { LiveClass } from '../../../room/live/live-class.ts';
@@ -37,7 +37,7 @@ export type Gap =
 
 export interface Addition {
   readonly edit: Edit;
-  readonly thing: Thing;
+  readonly thing: ListThing;
 }
 
 export interface SeenArrival {

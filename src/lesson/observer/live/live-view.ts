@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import type { ListEngine, ReplicaSummary, Thing, ThingFate } from '../../../protocols/board/shared-list.ts';
+import type { ListEngine, ReplicaSummary, ListThing, ThingFate } from '../../../protocols/board/shared-list.ts';
 import type { Edit, VersionVector } from '../../../protocols/merge/edit.ts';
 import type { Standing } from '../../../protocols/raft/grid/standing.ts';
 import type { LiveClass } from '../../../room/live/live-class.ts';
@@ -47,15 +47,15 @@ export interface LensView {
   readonly markedVoters?: readonly NodeId[];
 }
 
-export interface ShownThing extends Thing {
+export interface ShownThing extends ListThing {
   readonly tone?: Tone;
   readonly fate?: ThingFate;
 }
 
 /** The list that ends with `winner` had the later timestamp, so it has replaced the one that ends with `loser`. */
 export interface ShownConflict {
-  readonly loser: Thing;
-  readonly winner: Thing;
+  readonly loser: ListThing;
+  readonly winner: ListThing;
   readonly cause: LossCause;
   /** Those of that time. Empty unless they're the cause. */
   readonly partitions: readonly (readonly NodeId[])[];
@@ -153,4 +153,4 @@ export interface Camp {
 }
 
 /** Such as ‘Otter’s cake’. A thing's name comes from a fixed list. */
-export const named = ({ by, name }: Thing): Words => say`${who(by)}’s ${[name]}`;
+export const named = ({ by, name }: ListThing): Words => say`${who(by)}’s ${[name]}`;

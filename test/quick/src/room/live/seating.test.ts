@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { componentsOf } from '#src/node/network/connected-components.ts';
-import type { Seat, Wire } from '#src/room/live/live-class.ts';
+import type { GridSeat, Wire } from '#src/room/live/live-class.ts';
 import {
   cutsWithNewSeat,
   hasWire,
@@ -14,7 +14,7 @@ import {
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';
 
-const seatsOf = (count: number, change: (seat: number) => Partial<Seat> = () => ({})): Seat[] =>
+const seatsOf = (count: number, change: (seat: number) => Partial<GridSeat> = () => ({})): GridSeat[] =>
   Array.from({ length: count }, (_, seat) => ({
     id: testNodeId(seat),
     state: 'awake',
@@ -22,7 +22,7 @@ const seatsOf = (count: number, change: (seat: number) => Partial<Seat> = () => 
     ...change(seat),
   }));
 
-function classOf(seats: readonly Seat[], cuts: readonly Wire[] = []) {
+function classOf(seats: readonly GridSeat[], cuts: readonly Wire[] = []) {
   const links = linksOf({ seats, cuts, slow: [], unplugged: [], otherCuts: [] });
   return { links, partitions: partitionsOf({ seats, links }) };
 }
@@ -46,7 +46,7 @@ test('LIVE-3 sleepers and leavers never partition the class, and no bridge passe
     state: fc.constantFrom('awake', 'awake', 'awake', 'asleep', 'absent'),
     isDown: fc.nat(7).map((draw) => draw === 0),
   });
-  const check = (drawn: Partial<Seat>[], hasWall: boolean) => {
+  const check = (drawn: Partial<GridSeat>[], hasWall: boolean) => {
     const seats = seatsOf(drawn.length, (seat) => drawn[seat]!);
     const cuts = hasWall ? middleWall(seats.length) : [];
     const wholeWires = wiresOf(seats.length).filter(
