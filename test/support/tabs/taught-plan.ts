@@ -34,17 +34,6 @@ export async function click(teacher: Teacher, label: string): Promise<void> {
   await teacher.page.keyboard.press('PageDown');
 }
 
-/** Presses the leading page's clicker until the projector is this many screens behind the class. */
-export async function lookBack(teacher: Teacher, screens: number): Promise<void> {
-  // A press is dropped until the page has drawn the one before.
-  const isThere = async () => {
-    const { back } = (await teacher.observe()).lesson;
-    if (back !== screens) await teacher.page.keyboard.press(back < screens ? 'PageUp' : 'PageDown');
-    return back === screens;
-  };
-  await until(isThere, { what: `a projector that is ${screens} screens behind` });
-}
-
 /** Waits for a round's result, and skips to its last step with one key. */
 export async function skipResult({ page }: Teacher): Promise<void> {
   await page.getByRole('button', { name: LAB.skipResult }).waitFor({ timeout: ROUND_MS });
