@@ -2,30 +2,22 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { COURSE, LESSONS, TOPICS } from '#src/course/bundled-plans.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
-import { type Item, titleOf } from '#src/lesson/plan/plan.ts';
+import { titleOf } from '#src/lesson/plan/plan.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { lessonOf } from '../../support/tabs/played-lab.ts';
-import {
-  click,
-  guideOf,
-  learnLab,
-  nextButton,
-  planOf,
-  playAlong,
-  skipResult,
-  labelsToPlay,
-} from '../../support/tabs/taught-plan.ts';
+import { click, guideOf, learnLab, planOf } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, LAB, LEARN } from '../../support/tabs/controls.ts';
-import { part, sees, words } from '../../support/tabs/parts.ts';
+import { sees, words } from '../../support/tabs/parts.ts';
 
-/** The bundled plans in real tabs. Labs play at a class's pace, so this takes most of an hour. */
+/** What only real pages show of the bundled plans. `long/class/bundled-plans.test.ts` plays each of them to its end. */
 
 const MINUTE_MS = 60_000;
 const PHONE = { width: 390, height: 844 };
 
-/** This matches a count such as ‘3 of 7’. How many simulated students take part depends on the steps before. */
-const ALL = /^\D*(\d+)\D+\1\D*$/;
+const PLANS_OF_EXERCISES = [...LESSONS, ...TOPICS].flatMap(({ name, plan }) => {
+  const steps = plan.steps.filter((item) => 'puzzle' in item || 'example' in item);
+  return steps.length > 0 ? { name, plan: { ...plan, steps } } : [];
+});
 
 const goalOf = async (puzzle: string) => (await PUZZLES.get(puzzle)!.load()).default.goal;
 
@@ -33,61 +25,31 @@ let classroom: Classroom;
 beforeAll(async () => void (classroom = await Classroom.open()));
 afterAll(() => classroom?.close());
 
-describe('a teacher takes a class to the end with one key', () => {
+describe('the projector and a phone show the puzzles and examples', () => {
   let teacher: Teacher;
   let student: Student;
-  let stopPlaying: () => void;
 
   beforeAll(async () => {
     teacher = await Teacher.of(classroom);
     [student] = (await classroom.join(1)) as [Student];
     await student.page.setViewportSize(PHONE);
-    stopPlaying = playAlong(student.page);
   });
-  afterAll(async () => {
-    stopPlaying();
-    await Promise.all([teacher.page.close(), student.page.close()]);
-  });
+  afterAll(() => Promise.all([teacher.page.close(), student.page.close()]));
 
-  async function teach(item: Item, onward: string): Promise<void> {
+  test.each(PLANS_OF_EXERCISES)('of $name', async ({ plan }) => {
     const pages = [teacher.page, student.page];
-    if ('puzzle' in item) {
-      const goal = await goalOf(item.puzzle);
-      for (const page of pages) await words(page, goal).first().waitFor();
-    } else if ('example' in item) {
-      for (const page of pages) await sees(page, 'before-split');
-      await click(teacher, BOARD.merge);
-      for (const page of pages) await sees(page, 'example-term');
-    } else if ('watch' in item) {
-      await sees(teacher.page, 'live-sentence');
-      await sees(student.page, 'own-live-sentence');
-      await teacher.callConsole('close', []);
-    } else {
-      await student.page.locator('.answers button').first().click();
-      await part(teacher.page, 'answered').filter({ hasText: ALL }).waitFor();
-      await click(teacher, LAB.showAnswers);
-      for (const label of 'lab' in item ? await labelsToPlay(item.lab) : [LAB.showSolution])
-        await click(teacher, label);
-      if ('lab' in item) await skipResult(teacher);
-      await nextButton(teacher.page, onward).waitFor({ timeout: 3 * MINUTE_MS });
-      const { phase, isCounted, steps } = (await lessonOf(teacher))!;
-      expect({ phase, areDone: steps.every(({ done }) => done) }).toEqual({ phase: 'result', areDone: true });
-      // A round that has ended early isn't counted.
-      expect(isCounted).toBe(true);
-      await student.until('the result', (net) => net.lab.state()?.result);
-    }
-  }
-
-  test.each([...LESSONS, ...TOPICS])('$name', { timeout: 15 * MINUTE_MS }, async ({ plan }) => {
     await teacher.callConsole('plan', [plan]);
-    const labels = [
-      ...plan.steps.map((item) => ('question' in item ? LAB.question : titleOf(item, CATALOGUE))),
-      LAB.finish,
-    ];
     for (const [index, item] of plan.steps.entries()) {
-      await click(teacher, labels[index]!);
+      await click(teacher, titleOf(item, CATALOGUE));
       await sees(teacher.page, 'plan-step', index + 1, plan.steps.length);
-      await teach(item, labels[index + 1]!);
+      if ('puzzle' in item) {
+        const goal = await goalOf(item.puzzle);
+        for (const page of pages) await words(page, goal).first().waitFor();
+      } else {
+        for (const page of pages) await sees(page, 'before-split');
+        await click(teacher, BOARD.merge);
+        for (const page of pages) await sees(page, 'example-term');
+      }
     }
     await click(teacher, LAB.finish);
     await sees(teacher.page, 'plan-over');

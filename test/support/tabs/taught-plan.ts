@@ -1,9 +1,8 @@
 import type { Page } from 'playwright-core';
 import { until } from '../until.ts';
 import type { Teacher } from './teacher.ts';
-import { LAB, LEARN, BOARD } from './controls.ts';
+import { LAB, LEARN } from './controls.ts';
 import { sees } from './parts.ts';
-import { labNamed } from '#src/course/contents.ts';
 
 /** Teaches a plan as a teacher with a clicker does. */
 
@@ -64,16 +63,4 @@ export async function learnLab(page: Page): Promise<void> {
     return onward.isVisible();
   };
   await until(isOver, { what: 'the lab’s end', deadlineMs: ROUND_MS, everyMs: 500 }).finally(stop);
-}
-
-/** The labels of ‘Next’ from a lab's votes until its round ends by itself. */
-export async function labelsToPlay(name: string): Promise<string[]> {
-  const lab = (await labNamed(name))!;
-  const { briefing = [] } = lab;
-  const steps = lab.kind === 'class' ? [...lab.steps.slice(1).map(({ label }) => label), BOARD.heal] : [];
-  return [
-    ...briefing.map((_slide, index) => (index === 0 ? 'How to play' : `How to play, part ${index + 1}`)),
-    LAB.play,
-    ...steps,
-  ];
 }

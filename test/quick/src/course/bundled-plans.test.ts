@@ -11,7 +11,7 @@ import { testNodeId } from '../../../support/node-ids.ts';
 import { courseLab } from '../../../support/simulated/course-lab.ts';
 import { solutionAsResult, teachersQuestion } from '#src/lesson/lead/question.ts';
 
-/** `long/browser/bundled-plans.test.ts` plays each of them to its end in real tabs. */
+/** `long/class/bundled-plans.test.ts` plays each of them to its end. */
 
 test('every lab belongs to a topic, and is in the course', () => {
   const names = LABS.map(({ name }) => name);
