@@ -1,13 +1,13 @@
 import { readFile } from 'node:fs/promises';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { type Assumptions, GUARANTEE_TEXTS } from '#src/lesson/lab-kit/system-models.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
-import { lessonOf, openLabOf, playToTheEnd, startRound, stepEnds } from '../../support/tabs/played-lab.ts';
-import { playAndClose, type ShownResult, showsAgain } from '../../support/tabs/recorded-labs.ts';
+import { lessonOf, openLabOf, playLab, playToTheEnd, startRound, stepEnds } from '../../support/tabs/played-lab.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { LAB, REPLAY, TEACHER } from '../../support/tabs/controls.ts';
+import { LAB, REPLAY, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { words } from '../../support/tabs/parts.ts';
 import { courseLab } from '../../support/simulated/course-lab.ts';
 
@@ -17,6 +17,33 @@ const pickYourModel = await courseLab('pick-your-model');
 const SIMULATED_COUNT = 10;
 
 const PHONE = { width: 390, height: 844 };
+
+/** A lab's result, and a time at which the projector showed it. */
+interface ShownResult {
+  readonly text: string;
+  readonly at: number;
+}
+
+/** Plays a lab through all its steps, and closes it. It must leave no fault behind. */
+async function playAndClose(teacher: Teacher, students: readonly Student[], name: string): Promise<ShownResult> {
+  const { result, steps } = await playLab(teacher, students, name);
+  expect(result).toMatch(/\.$/);
+  expect(steps.every(({ done }) => done)).toBe(true);
+  for (const student of students) await student.until('the result', (net) => net.lab.state()?.result);
+  const at = Date.now();
+  expect((await teacher.observe()).rules).toEqual([]);
+  await teacher.callConsole('close', []);
+  for (const { page } of students) await page.getByRole('heading', { name: STUDENT.clocks }).waitFor();
+  return { text: result!, at };
+}
+
+async function showsAgain(replay: Page, { text, at }: ShownResult): Promise<void> {
+  await replay.getByLabel(REPLAY.moment).evaluate((slider: HTMLInputElement, value) => {
+    slider.value = String(value);
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+  }, at);
+  await replay.getByRole('status').filter({ hasText: text }).waitFor();
+}
 
 describe('every lab, from the question to the result', () => {
   let classroom: Classroom;
