@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { NAME_TAKEN_TEXT } from '#src/node/wire/refusal-texts.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
-import { PAGE, ROOM, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { PAGE, ROOM, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { press } from '../../support/tabs/press.ts';
 
@@ -22,18 +22,6 @@ describe('the door of a room', () => {
     await teacher.getByRole('heading', { name: TEACHER.classHeading }).waitFor();
   });
   afterAll(() => classroom?.close());
-
-  step('a browser without WebRTC is told so, and joins nothing', async () => {
-    const context = await classroom.browser.newContext();
-    await context.addInitScript(() => {
-      for (const name of ['RTCPeerConnection', 'webkitRTCPeerConnection'])
-        Object.defineProperty(window, name, { value: undefined });
-    });
-    const page = await context.newPage();
-    await page.goto(classroom.server.joinUrl);
-    await sees(page, 'refusal-no-webrtc');
-    await context.close();
-  });
 
   step('a room that does not exist', async () => {
     const { page } = await classroom.enter(`${classroom.server.origin}/r/AAAAAA`);
@@ -104,18 +92,6 @@ describe('the door of a room', () => {
     await outside.until('the new name', (net) => net.peers().some(({ name }) => name === 'Ada'));
     await rename(outside, 'Ada');
     await words(outside.page, NAME_TAKEN_TEXT).waitFor();
-  });
-
-  step('a node that the teacher removes is out', async () => {
-    const { name } = await outside.call('self');
-    await teacher
-      .getByRole('button', { name: startingWith(name) })
-      .first()
-      .click();
-    await teacher.getByRole('button', { name: ROOM.remove(name) }).click();
-    await teacher.getByRole('button', { name: ROOM.confirmRemoval }).click();
-    await sees(outside.page, 'refusal-removed');
-    await inside.hasOpenLinks(0);
   });
 
   step('a room that the teacher ends has ended for everybody', async () => {

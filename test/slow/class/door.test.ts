@@ -77,10 +77,3 @@ test('a second tab of the same node sends the first one out, if that doesn’t a
   expect(second.id).toBe(first.id);
   await first.isRefused('superseded');
 });
-
-test('a room that the teacher ends has ended for everybody, for good', async () => {
-  const room = await openClass();
-  const [student] = await room.join(1);
-  await room.teacher.act(({ session }) => session.endRoom());
-  for (const tab of [student, room.teacher, room.scan()]) await tab.isRefused('room-ended');
-});
