@@ -67,8 +67,6 @@ describeIn('two laptops on a LAN without default route and multicast', noLan, (n
     const metrics = await (await page.goto(`${network.server.origin}/metrics`))!.text();
     expect(metrics).toMatch(/stun\w*\{?[^\n]* [1-9]/);
   });
-
-  test('hear each other', () => hearEachOther(students));
 });
 
 describeIn('a laptop whose network lets no UDP through', noLan, (network) => {

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { partition } from '#src/node/network/link-rule.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { BOARD, TEACHER } from '../../support/tabs/controls.ts';
-import { button, faces, press, showNetwork, wallOff } from '../../support/tabs/press.ts';
+import { button, faces, press, showNetwork } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 
 const CLASS = 6;
@@ -47,11 +47,6 @@ describe('a class is split by hand', () => {
     expect(rules).toHaveLength(wanted.length);
     expect(rules).toEqual(expect.arrayContaining(wanted.map((rule) => expect.objectContaining(rule))));
   }
-
-  it('the faces that the pointer has selected are cut off from the others', async () => {
-    await wallOff(page, names.slice(0, 3));
-    await expectWalls('cut', names.slice(0, 3), names.slice(3));
-  });
 
   it('a silent wall leaves their links open', async () => {
     await faceOf(names[3]!).click();

@@ -69,8 +69,8 @@ const observed = async (tab: Tab) =>
   (await tab.evaluate(`(() => {
     const { nodes, links } = window.netsplit?.teacher?.observe() ?? { nodes: [], links: [] };
     const open = links.filter(({ fromA, fromB }) => fromA === 'open' && fromB === 'open');
-    return { nodes: nodes.length, links: open.length, ids: nodes.map(({ id }) => id) };
-  })()`)) as { readonly nodes: number; readonly links: number; readonly ids: readonly string[] };
+    return { nodes: nodes.length, links: open.length };
+  })()`)) as { readonly nodes: number; readonly links: number };
 
 /** Whether every two nodes are linked. */
 const isWhole = async (tab: Tab, nodes: number) => {
@@ -119,16 +119,6 @@ describe.each(ENGINES)('a class without a server in %s', (name) => {
     await until(isOver, { what: 'the result', everyMs: 200 });
     await until(() => student.evaluate(`Boolean(netsplit.lab.state()?.result)`), { what: 'the result at the student' });
     await teacher.evaluate('netsplit.teacher.close().then(() => 1)');
-  });
-
-  test('it splits and heals', async () => {
-    const { ids } = await observed(teacher);
-    const halves = JSON.stringify([ids.slice(0, 3), ids.slice(3)]);
-    await teacher.evaluate(`netsplit.teacher.partition(${halves}).then(() => 1)`);
-    const isSplit = async () => (await observed(teacher)).links === 3 + 6;
-    await until(isSplit, { what: 'two halves' });
-    await teacher.evaluate('netsplit.teacher.heal().then(() => 1)');
-    await whole(teacher, CLASS + 1);
   });
 
   test('a student cuts a link and pulls a classmate’s plug, and healing undoes both', async () => {

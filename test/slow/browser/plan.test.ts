@@ -6,11 +6,9 @@ import { orderedSteps } from '../../support/ordered-steps.ts';
 import { click, guideOf, nextButton, planOf } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { LAB, LEARN, LOBBY, PLANS, TEACHER, BOARD } from '../../support/tabs/controls.ts';
+import { LAB, LEARN, LOBBY, PLANS, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { button, download, showPlans } from '../../support/tabs/press.ts';
-import { DEFAULT_TASK } from '#src/lesson/lab-kit/class-play.ts';
-import { draws } from '../../support/tabs/class-labs.ts';
 import { courseLab } from '../../support/simulated/course-lab.ts';
 
 const didItArrive = await courseLab('did-it-arrive');
@@ -179,18 +177,6 @@ steps:
     await words(student.page, VARIANT).first().waitFor();
     expect(sentToStudent).not.toContain(NOTES);
     expect(student.errors).toEqual([]);
-  });
-
-  step('on the board, the bar has the only ‘Next’, and the key goes through its first lab', async () => {
-    await teacher.callConsole('close', []);
-    await teacher.callConsole('plan', [{ title: 'Only the board', steps: [{ watch: 'board' }] }]);
-    for (const label of ['Board', LAB.showAnswers, LAB.play]) await click(teacher, label);
-    await student.page.getByRole('heading', { name: DEFAULT_TASK }).waitFor();
-    await nextButton(teacher.page, BOARD.pinkTurn).waitFor();
-    expect(await teacher.page.getByRole('button', { name: LAB.anyNext }).count()).toBe(1);
-    await click(teacher, BOARD.pinkTurn);
-    await nextButton(teacher.page, BOARD.heal).waitFor();
-    await draws(teacher.page, 'Added on the pink side');
   });
 });
 

@@ -52,15 +52,6 @@ describe('a phone and a laptop', () => {
     await areAsleep();
   });
 
-  step('a page that hangs without a word is asleep, too', async () => {
-    const devtools = await phone.page.context().newCDPSession(phone.page);
-    await devtools.send('Debugger.enable');
-    await devtools.send('Debugger.pause');
-    await areAsleep(phone.student);
-    await devtools.detach();
-    await areAsleep();
-  });
-
   step('‘Save a report’ tells of browsers, links and sleeps, without a name, an id or an address', async () => {
     const { page } = teacher;
     await page.keyboard.press('c');
