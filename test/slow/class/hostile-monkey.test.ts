@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
+import { TEAM_LABS } from '#src/course/contents.ts';
 import { REPORT_KIND } from '#src/lesson/lab-kit/report.ts';
+import { PLAYS_ALL } from '../../support/tries.ts';
 import { attackOf, type Attack, shrinkAttack } from '../../support/virtual/monkey/hostile/attack.ts';
 import { AttackedRoom } from '../../support/virtual/monkey/hostile/attacked-room.ts';
 import { playAttack } from '../../support/virtual/monkey/hostile/play-attack.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
-/** `npm run soak -- monkey` plays many more attacks, and `long/class/` every lab in a class of 28. */
+/** `npm run soak -- monkey` plays many more attacks. */
 
 /** Each has once broken an invariant. A pick draws from the schemas, so its lie may change when they do. */
 const ATTACKS: { readonly [story: string]: Attack } = {
@@ -43,8 +45,10 @@ test.for(Object.keys(ATTACKS))('%s breaks no invariant', async (story) => {
   expect([...broken.keys()], log.join('\n')).toEqual([]);
 });
 
-test('one hostile student among 28 breaks no invariant of a lab', async () => {
-  const { broken, log } = await playAttack(attackOf('traitors-0', { activity: 'traitors', students: 28 }));
+const ATTACKED_LABS = PLAYS_ALL ? TEAM_LABS.map(({ name }) => name) : ['traitors'];
+
+test.for(ATTACKED_LABS)('%s: one hostile student among 28 breaks no invariant', async (activity) => {
+  const { broken, log } = await playAttack(attackOf(`${activity}-0`, { activity, students: 28 }));
   expect([...broken.keys()], log.join('\n')).toEqual([]);
 });
 
