@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { UNREADABLE_RESULT } from '#client/session/loading/guarded-lab.ts';
@@ -10,7 +9,7 @@ import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { EDITOR, LAB, LIVE, START, startingWith, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
-import { chooseLab, chooseLens, press } from '../../support/tabs/press.ts';
+import { chooseLab, chooseLens, download, press } from '../../support/tabs/press.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { courseLab } from '../../support/simulated/course-lab.ts';
 
@@ -59,9 +58,7 @@ describe('a lesson with two tabs, three simulated students and a teacher', () =>
   afterAll(() => classroom?.close());
 
   step('a student changes a protocol, tries it, and wants to play it', async () => {
-    const editor = await nodes[0]!.page.context().newPage();
-    await editor.goto(new URL('/write/two-generals', classroom.server.joinUrl).href);
-    await editor.waitForFunction(() => 'write' in (window.netsplit ?? {}));
+    const editor = await classroom.openEditor(nodes[0]!, 'two-generals');
     const found = await editor.evaluate(`(async () => {
       const { write } = netsplit;
       write.source('// mine\\n' + write.source());
@@ -116,10 +113,9 @@ describe('a lesson with two tabs, three simulated students and a teacher', () =>
   });
 
   step('what the class has played is a page that needs no server', async () => {
-    const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: TEACHER.saveLesson }).click();
+    const saved = await download(page, TEACHER.saveLesson);
     const kept = await (await classroom.browser.newContext({ offline: true })).newPage();
-    await kept.setContent(await readFile(await (await download).path(), 'utf8'));
+    await kept.setContent(saved);
     await words(kept, QUESTION.question).waitFor();
     await sees(kept, 'saved-answer-right', RIGHT_ANSWER, TABS);
     const measure = kept.getByRole('row', { name: startingWith(GENERALS.measures['together']!.label) });

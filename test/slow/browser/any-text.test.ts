@@ -1,9 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import type { EngineName } from '#src/protocols/merge/engine.ts';
-import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
-import { beginText, openLiveText, press, textOn } from '../../support/tabs/press.ts';
+import { beginText, engineRow, openLiveText, press, textOn } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -16,8 +14,6 @@ const PATIENT = { timeout: 60_000 };
 const PILE = /\p{M}{7}/u;
 
 const note = ({ page }: Student) => textOn(page);
-const rows = (page: Page, engine: EngineName) =>
-  page.getByRole('article', { name: ENGINE_WORDS[engine].name, exact: true });
 const authorOf = (page: Page, text: string) =>
   page.locator('.parts .part', { hasText: text }).first().getAttribute('title');
 
@@ -60,7 +56,7 @@ describe('any text of the live class is only text', () => {
     );
     await expect.poll(() => note(reader).inputValue(), PATIENT).toMatch(/^Hello Z.* there$/);
     expect(await note(reader).inputValue()).not.toMatch(PILE);
-    await rows(projector, 'automerge')
+    await engineRow(projector, 'automerge')
       .locator('.parts', { hasText: /^Hello Z.* there$/ })
       .waitFor();
     for (const page of [reader.page, projector]) expect(await page.locator('body').innerText()).not.toMatch(PILE);
@@ -71,19 +67,19 @@ describe('any text of the live class is only text', () => {
     await beginText(projector);
     await expect.poll(() => note(writer).inputValue(), PATIENT).toBe('');
     await note(writer).fill('Rude');
-    await words(rows(projector, 'yjs'), 'Rude').waitFor();
-    await sees(rows(projector, 'automerge'), 'text-status', 'out of memory');
+    await words(engineRow(projector, 'yjs'), 'Rude').waitFor();
+    await sees(engineRow(projector, 'automerge'), 'text-status', 'out of memory');
 
     const { page: playground } = await classroom.enter(`${classroom.server.origin}/merge#typed-backwards`);
     await press(playground, BOARD.merge);
     await press(playground, BOARD.allEngines);
-    for (const engine of ['automerge', 'loro'] as const) await rows(playground, engine).waitFor();
+    for (const engine of ['automerge', 'loro'] as const) await engineRow(playground, engine).waitFor();
     await playground.evaluate(breakLibraries);
     await playground.getByRole('textbox', { name: BOARD.noteOf('Dove') }).fill('Later');
-    await words(rows(playground, 'crdt'), 'Later').waitFor();
+    await words(engineRow(playground, 'crdt'), 'Later').waitFor();
 
     await part(playground, 'engine-failure-loro').and(playground.getByRole('alert')).waitFor();
-    expect(await rows(playground, 'loro').count()).toBe(0);
+    expect(await engineRow(playground, 'loro').count()).toBe(0);
     await playground.close();
   });
 

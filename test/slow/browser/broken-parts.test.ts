@@ -6,10 +6,10 @@ import { expectPageErrors } from '../../support/evidence.ts';
 import { TraceBuilder } from '../../support/traces/trace-builder.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { TEST_ROOM, testNodeId } from '../../support/node-ids.ts';
-import { button, press, showNetwork } from '../../support/tabs/press.ts';
+import { button, press, removeStudent, showNetwork } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
-import { BROKEN, PAGE, REPLAY, ROOM, START, startingWith, STUDENT } from '../../support/tabs/controls.ts';
+import { BROKEN, PAGE, REPLAY, START, STUDENT } from '../../support/tabs/controls.ts';
 import { sees } from '../../support/tabs/parts.ts';
 
 const PHONE = { width: 390, height: 844 };
@@ -170,12 +170,7 @@ describe('a class', () => {
 
     const { name } = await hostile.student.call('self');
     await showNetwork(projector);
-    await projector
-      .getByRole('button', { name: startingWith(name) })
-      .first()
-      .click();
-    await press(projector, ROOM.remove(name));
-    await press(projector, ROOM.confirmRemoval);
+    await removeStudent(projector, name);
     await fullMesh([ada, ben]);
     await ben.hasDelivered((await ada.call('broadcast', 'Cake')).id);
     expect([...projectorErrors, ...ada.errors, ...ben.errors]).toEqual([]);

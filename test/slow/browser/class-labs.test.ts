@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { term } from '#src/course/glossary.ts';
@@ -8,7 +7,7 @@ import { Phone } from '../../support/phones/phone.ts';
 import { DEFAULT_TASK } from '#src/lesson/lab-kit/class-play.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
-import { button, press, wallOff } from '../../support/tabs/press.ts';
+import { button, download, press, wallOff } from '../../support/tabs/press.ts';
 import { click } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, HIDING, LAB, LIVE, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
@@ -225,9 +224,7 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
       await reads(pupil, 'clock skew');
       expect(await pupil.page.content()).not.toContain('leeks');
     }
-    const download = projector.waitForEvent('download');
-    await press(projector, TEACHER.saveLesson);
-    const saved = await readFile(await (await download).path(), 'utf8');
+    const saved = await download(projector, TEACHER.saveLesson);
     for (const text of [TASK, 'basil', 'tofu', 'thyme', term('replica').definition]) expect(saved).toContain(text);
     expect(saved).not.toContain('leeks');
   });

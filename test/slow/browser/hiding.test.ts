@@ -1,14 +1,12 @@
-import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { term } from '#src/course/glossary.ts';
-import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { MODEL } from '../../support/student-code/raft-bugs.ts';
 import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { playLab, startLab, stepEnds } from '../../support/tabs/played-lab.ts';
-import { button, openLiveText, press, showNetwork, textOn } from '../../support/tabs/press.ts';
+import { button, download, engineRow, openLiveText, press, showNetwork, textOn } from '../../support/tabs/press.ts';
 import { until } from '../../support/until.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, HIDING, LAB, START, STUDENT, TEACHER, WHAT_IF } from '../../support/tabs/controls.ts';
@@ -48,19 +46,14 @@ describe('the teacher stays in charge of the projector', () => {
   afterAll(() => classroom?.close());
 
   const menu = () => projector.getByRole('dialog', { name: HIDING.menu });
-  const board = () => projector.getByRole('article', { name: ENGINE_WORDS.yjs.name, exact: true });
+  const board = () => engineRow(projector, 'yjs');
+  const saved = () => download(projector, TEACHER.saveLesson);
 
   async function rename(name: string): Promise<void> {
     await rude.page.getByRole('button', { name: STUDENT.rename }).click();
     await rude.page.keyboard.type(name);
     await rude.page.keyboard.press('Enter');
     await words(kind.page, name).first().waitFor({ state: 'attached' });
-  }
-
-  async function saved(): Promise<string> {
-    const download = projector.waitForEvent('download');
-    await press(projector, TEACHER.saveLesson);
-    return readFile(await (await download).path(), 'utf8');
   }
 
   async function choose(chosen: Locator, action: string): Promise<void> {

@@ -9,7 +9,7 @@ import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
 import { LAB, START, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
-import { button, press, pressTwice, showNetwork } from '../../support/tabs/press.ts';
+import { button, download, press, pressTwice, showNetwork } from '../../support/tabs/press.ts';
 import { click, offers } from '../../support/tabs/taught-plan.ts';
 import { courseLab } from '../../support/simulated/course-lab.ts';
 import { hasFixedSize } from '#src/lesson/lab-kit/group-size.ts';
@@ -117,9 +117,7 @@ test.for(LAB_BATCHES.map((labs) => [labs.join(', '), labs] as const))(
       if (slides) await sees(phone.page, 'untold');
       else for (const page of [teacher.page, phone.page]) await words(page, result!).first().waitFor();
     }
-    const download = teacher.page.waitForEvent('download');
-    await teacher.page.getByRole('button', { name: TEACHER.saveLesson }).click();
-    await download;
+    await download(teacher.page, TEACHER.saveLesson);
     expect([...phone.errors, ...student.errors]).toEqual([]);
   },
 );
@@ -152,9 +150,7 @@ test('without the server, the page says what can’t be done, and the open lab a
   await showNetwork(page);
   expect(await button(page, TEACHER.healAll).isDisabled()).toBe(true);
   await press(page, START.back);
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: TEACHER.saveLesson }).click();
-  await download;
+  await download(page, TEACHER.saveLesson);
 
   await classroom.server.restart();
   await page.getByRole('button', { name: LAB.goOn }).click();

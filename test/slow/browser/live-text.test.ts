@@ -3,10 +3,9 @@ import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { contentsOf } from '#client/views/playground/copy.ts';
 import { TRUNCATED_LINK_TEXT } from '#client/views/playground/playground-address.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
-import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
-import { beginText, openLiveText, press, textOn } from '../../support/tabs/press.ts';
+import { beginText, engineRow, openLiveText, press, textOn } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, LIVE, STUDENT } from '../../support/tabs/controls.ts';
@@ -17,8 +16,6 @@ import { textOf } from '../../support/tabs/live-text.ts';
 const PATIENT = { timeout: 60_000 };
 
 const note = ({ page }: Student) => textOn(page);
-const row = (page: Page, engine: EngineName) =>
-  page.getByRole('article', { name: ENGINE_WORDS[engine].name, exact: true });
 const struckOut = (within: Locator) => within.locator('del').allTextContents();
 
 async function append(student: Student, text: string): Promise<void> {
@@ -52,7 +49,7 @@ describe('the live class shares a text, by clicks alone', () => {
     await openLiveText(projector);
     await append(first, 'The exam is');
     await expect.poll(() => note(second).inputValue(), PATIENT).toBe('The exam is');
-    await words(row(projector, 'automerge'), 'The exam is').waitFor();
+    await words(engineRow(projector, 'automerge'), 'The exam is').waitFor();
   });
 
   step('behind a wall, each side has its own text', async () => {
@@ -70,16 +67,16 @@ describe('the live class shares a text, by clicks alone', () => {
 
   step('healed, neither library has lost a letter, and last write wins has lost one side’s', async () => {
     await press(projector, LIVE.heal);
-    await sees(row(projector, 'lww'), 'verdict-lost');
-    expect(await struckOut(row(projector, 'lww'))).toEqual([' on Monday']);
-    await words(row(projector, 'lww'), firstName).first().waitFor();
+    await sees(engineRow(projector, 'lww'), 'verdict-lost');
+    expect(await struckOut(engineRow(projector, 'lww'))).toEqual([' on Monday']);
+    await words(engineRow(projector, 'lww'), firstName).first().waitFor();
     const whole = /^The exam is( on Monday hard| hard on Monday)$/;
     for (const engine of ['yjs', 'automerge'] as const) {
-      await sees(row(projector, engine), 'verdict-kept');
-      expect(await row(projector, engine).locator('.parts').textContent()).toMatch(whole);
+      await sees(engineRow(projector, engine), 'verdict-kept');
+      expect(await engineRow(projector, engine).locator('.parts').textContent()).toMatch(whole);
     }
     // The projector replays the edits, and must get what the nodes have.
-    const replayed = await row(projector, 'yjs').locator('.parts').textContent();
+    const replayed = await engineRow(projector, 'yjs').locator('.parts').textContent();
     for (const student of [first, second]) await expect.poll(() => note(student).inputValue(), PATIENT).toBe(replayed);
   });
 
@@ -87,7 +84,7 @@ describe('the live class shares a text, by clicks alone', () => {
     await first.page.reload();
     await expect.poll(() => note(first).inputValue(), PATIENT).toContain('on Monday');
     await projector.reload();
-    await expect.poll(() => struckOut(row(projector, 'lww')), PATIENT).toEqual([' on Monday']);
+    await expect.poll(() => struckOut(engineRow(projector, 'lww')), PATIENT).toEqual([' on Monday']);
   });
 
   step('a new text is empty everywhere, also for a student who is unplugged', async () => {
@@ -103,13 +100,13 @@ describe('the live class shares a text, by clicks alone', () => {
     await append(first, 'Here');
     await words(projector.getByRole('article'), 'Here').first().waitFor();
     await press(second.page, STUDENT.plugIn);
-    await expect.poll(() => struckOut(row(projector, 'lww')), PATIENT).toEqual(['Alone']);
+    await expect.poll(() => struckOut(engineRow(projector, 'lww')), PATIENT).toEqual(['Alone']);
     await expect.poll(() => note(first).inputValue(), PATIENT).toMatch(/^(AloneHere|HereAlone)$/);
   });
 
   step('the recording replays the live class', async () => {
     const replay = await classroom.replay(projector);
-    await expect.poll(() => struckOut(row(replay, 'lww')), PATIENT).toEqual(['Alone']);
+    await expect.poll(() => struckOut(engineRow(replay, 'lww')), PATIENT).toEqual(['Alone']);
     expect([first, second].flatMap(({ errors }) => errors)).toEqual([]);
   });
 
@@ -122,7 +119,7 @@ describe('the live class shares a text, by clicks alone', () => {
     const bothWords = ofDove + ofSwift.slice(start.length);
     await page.getByRole('radio', { name: bothWords }).check();
     await press(page, BOARD.merge);
-    await sees(row(page, 'automerge'), 'verdict-interleaved');
+    await sees(engineRow(page, 'automerge'), 'verdict-interleaved');
     await sees(page, 'prediction-wrong', bothWords);
     await page.getByRole('textbox', { name: BOARD.noteOf('Dove') }).press('End');
     await page.keyboard.type('fish');
@@ -130,9 +127,9 @@ describe('the live class shares a text, by clicks alone', () => {
 
     const { page: other } = await classroom.enter(page.url());
     await press(other, BOARD.merge);
-    expect(await struckOut(row(other, 'lww'))).toEqual([`${ofDove.slice(start.length)}fish`]);
+    expect(await struckOut(engineRow(other, 'lww'))).toEqual([`${ofDove.slice(start.length)}fish`]);
     await press(other, BOARD.allEngines);
-    await sees(row(other, 'loro'), 'verdict-kept');
+    await sees(engineRow(other, 'loro'), 'verdict-kept');
     await press(other, BOARD.costs);
     await other.getByRole('row', { name: BOARD.costsOf(ENGINE_WORDS.loro.name) }).waitFor();
     await other.goto(page.url().slice(0, -20));

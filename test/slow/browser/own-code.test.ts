@@ -25,9 +25,7 @@ describe('students’ own code in a class', () => {
 
   /** Changes a lab's protocol in the first author's editor, and gives the others' browsers what that has stored. */
   const write = async (authors: readonly Student[], lab: string, change: readonly [was: string, is: string]) => {
-    const editor = await authors[0]!.page.context().newPage();
-    await editor.goto(new URL(`/write/${lab}`, classroom.server.joinUrl).href);
-    await editor.waitForFunction(() => 'write' in (window.netsplit ?? {}));
+    const editor = await classroom.openEditor(authors[0]!, lab);
     const isUsed = await editor.evaluate(`(() => {
       const { write } = netsplit;
       write.source(write.source().replace(${JSON.stringify(change[0])}, ${JSON.stringify(change[1])}));

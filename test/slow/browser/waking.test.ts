@@ -7,8 +7,9 @@ import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, Student } from '../../support/tabs/classroom.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { ROOM, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { escaped, part, sees, words } from '../../support/tabs/parts.ts';
+import { removeStudent } from '../../support/tabs/press.ts';
 
 /** The phones are emulated in Chromium. */
 
@@ -236,12 +237,7 @@ describe('a phone in an ordinary classroom', () => {
   step('after the teacher has removed its node, the next scan makes a new one', async () => {
     const { id, name } = await first.call('self');
     await teacher.page.getByRole('button', { name: TEACHER.classPanel }).click();
-    await teacher.page
-      .getByRole('button', { name: startingWith(name) })
-      .first()
-      .click();
-    await teacher.page.getByRole('button', { name: ROOM.remove(name) }).click();
-    await teacher.page.getByRole('button', { name: ROOM.confirmRemoval }).click();
+    await removeStudent(teacher.page, name);
     await sees(first.page, 'refusal-removed');
 
     await phone.scan(classroom.joinUrl);

@@ -26,9 +26,7 @@ beforeAll(async () => {
 afterAll(() => classroom?.close());
 
 test('after a round with a student’s own code, every page offers a simulated one, says so, and marks it', async () => {
-  const editor = await student.page.context().newPage();
-  await editor.goto(new URL('/write/did-it-arrive', classroom.server.joinUrl).href);
-  await editor.waitForFunction(() => 'write' in (window.netsplit ?? {}));
+  const editor = await classroom.openEditor(student, 'did-it-arrive');
   await editor.evaluate(`netsplit.write.source('// mine\\n' + netsplit.write.source()), netsplit.write.use()`);
   await editor.close();
   const { authors } = await playLab(teacher, [student], 'did-it-arrive');

@@ -17,8 +17,7 @@ import type { Student } from '../tabs/classroom.ts';
 import { put, untilDone } from '../tabs/store-tabs.ts';
 import { until } from '../until.ts';
 import type { AttackedTabs } from './attacked-tabs.ts';
-import { ROOM, startingWith } from '../tabs/controls.ts';
-import { showNetwork } from '../tabs/press.ts';
+import { removeStudent, showNetwork } from '../tabs/press.ts';
 
 /** The hostile tab sends every extreme message over real links. `attacked-cluster.ts` does the same in the simulator. */
 
@@ -118,12 +117,7 @@ export async function removeHostile({ hostile, teacher }: AttackedTabs): Promise
   const { name } = await hostile.student.call('self');
   const { page } = teacher;
   await showNetwork(page);
-  await page
-    .getByRole('button', { name: startingWith(name) })
-    .first()
-    .click();
-  await page.getByRole('button', { name: ROOM.remove(name) }).click();
-  await page.getByRole('button', { name: ROOM.confirmRemoval }).click();
+  await removeStudent(page, name);
 }
 
 /** Until all believe each other alive, broadcasts arrive, the store takes writes, and the boards agree. */

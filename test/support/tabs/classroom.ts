@@ -127,6 +127,14 @@ export class Classroom {
     return page;
   }
 
+  /** Opens a lab's editor in another tab of this student's browser. */
+  async openEditor({ page }: Student, lab: string): Promise<Page> {
+    const editor = await page.context().newPage();
+    await editor.goto(new URL(`/write/${lab}`, this.joinUrl).href);
+    await editor.waitForFunction(() => 'write' in (window.netsplit ?? {}));
+    return editor;
+  }
+
   /** Opens the recording of a teacher's page at its end. That of a long lesson takes a while. */
   async replay(teacher: Page): Promise<Page> {
     const showClass = teacher.getByRole('button', { name: TEACHER.classPanel });

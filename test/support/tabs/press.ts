@@ -1,7 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
+import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
+import type { EngineName } from '#src/protocols/merge/engine.ts';
 import { LENS_TITLES, type Lens } from '#src/room/live/live-class.ts';
-import { LIVE, START, TEACHER } from './controls.ts';
+import { LIVE, ROOM, START, startingWith, TEACHER } from './controls.ts';
 import { sees } from './parts.ts';
 
 /** The button with exactly this name. */
@@ -42,6 +44,13 @@ export async function wallOff(projector: Page, names: readonly string[]): Promis
   await press(projector, TEACHER.wallOff);
 }
 
+/** Removes a student from the room. Their face, or their row in the list of the class, must be in sight. */
+export async function removeStudent(projector: Page, name: string): Promise<void> {
+  await button(projector, startingWith(name)).first().click();
+  await press(projector, ROOM.remove(name));
+  await press(projector, ROOM.confirmRemoval);
+}
+
 /** Gives the live class an empty text. */
 export async function beginText(projector: Page): Promise<void> {
   await press(projector, LIVE.renew);
@@ -63,6 +72,10 @@ export async function openLiveText(projector: Page): Promise<void> {
 
 /** The live class's text on a student's page. */
 export const textOn = (page: Page): Locator => page.getByRole('textbox', { name: LIVE.text });
+
+/** What this engine has made of the edits, on the projector, in a replay or in the playground. */
+export const engineRow = (page: Page, engine: EngineName): Locator =>
+  page.getByRole('article', { name: ENGINE_WORDS[engine].name, exact: true });
 
 /** From the start page. */
 export async function chooseLab(projector: Page, title: string): Promise<void> {
