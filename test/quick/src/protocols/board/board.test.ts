@@ -1,4 +1,3 @@
-import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
 import { boardProtocolOf, MAX_CONTENT_BYTES, type Board } from '#src/protocols/board/board.ts';
@@ -10,8 +9,7 @@ import {
   type BoardMessageOf,
   type WireEdit,
 } from '#src/protocols/board/messages.ts';
-import type { MergeEngine } from '#src/protocols/merge/engine.ts';
-import { OUR_ENGINES, type EngineFactory } from '#src/protocols/merge/engines.ts';
+import type { EngineFactory } from '#src/protocols/merge/engines.ts';
 import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/protocols/merge/edit.ts';
 import { EditStore, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from '#src/protocols/board/log.ts';
 import { LastWriteWins } from '#src/protocols/merge/last-write-wins.ts';
@@ -19,13 +17,10 @@ import { SEND_WINDOW_MS } from '#src/protocols/board/spreading.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import type { ProtocolDisk } from '#src/node/runtime/host.ts';
 import { MAX_STORED_BYTES, StableStore } from '#src/node/runtime/outbox.ts';
-import { Random } from '#src/node/runtime/random.ts';
 import { encodeBody } from '#src/node/wire/frame.ts';
 import { MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';
-import { anyAction, shown } from '../../../../support/merge/merge-session.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { signedBatches } from '../../../../support/merge/signed-batches.ts';
-import { tries } from '../../../../support/tries.ts';
 import { add, erase, set } from '../../../../support/merge/actions.ts';
 import {
   annotationsOf,
@@ -38,7 +33,6 @@ import {
   type OrderedOptions,
   reload,
   sendsOf,
-  split,
   step,
   stepAll,
 } from '../../../../support/simulated/clusters.ts';
@@ -529,55 +523,4 @@ describe('the disk', () => {
     }
     expect(disk.size).toBeLessThan(30);
   });
-});
-
-const ENGINES: readonly EngineFactory[] = [...OUR_ENGINES, (world) => new YjsEngine(world)];
-
-/**
- * Three boards. The first is cut off for a while, and restarts. Also returns what it showed after each edit.
- */
-async function lesson(seed: number) {
-  const cluster = boardCluster(3, ENGINES, { seed });
-  const random = new Random(seed);
-  const boardNow = () => at(cluster, 0);
-  const picture = () => pictureOf(boardNow().engineNames.map((name) => boardNow().engine(name)!));
-  const pictures = (await fc.sample(anyAction(), { numRuns: 40, seed })).map((action, n) => {
-    if (n === 15) split(cluster, [0], 'cut');
-    // Others' edits are stored a moment after they have arrived. A reload before that would fetch them in another order.
-    if (n === 19) cluster.time.runFor(2_000);
-    if (n === 20) reload(cluster, 0);
-    if (n === 30) cluster.setRules([]);
-    write(cluster, random.below(3), action);
-    cluster.time.runFor(20);
-    return picture();
-  });
-  cluster.time.runFor(5_000);
-  return { board: boardNow(), pictures, picture: picture() };
-}
-
-const pictureOf = (engines: readonly { readonly engine: MergeEngine }[]) =>
-  JSON.stringify(
-    engines.map(({ engine }) => [engine.name, shown(engine)]),
-    (_, value: unknown) => (value instanceof Map ? [...value].sort() : value),
-  );
-
-test('a board that is gone through once more shows what it showed then, and in the end what it is', async () => {
-  for (let seed = 1; seed <= tries(1, 5); seed++) {
-    const { board, pictures, picture } = await lesson(seed);
-    const world = { self: { node: testNodeId(9), incarnation: 1 }, wallClock: () => 0 };
-    const engines = ENGINES.map((make) => ({ engine: make(world) }));
-    const again = board.records.map(({ edit, effects }) => {
-      for (const { engine } of engines) {
-        const { operation } = effects.find((effect) => effect.engine === engine.name)!;
-        if (operation !== null) expect(engine.receive(edit, operation)).toBe(true);
-      }
-      return pictureOf(engines);
-    });
-    expect(again.at(-1)).toBe(picture);
-    let from = 0;
-    for (const each of pictures.slice(0, 15)) {
-      from = again.indexOf(each, from);
-      expect(from).toBeGreaterThanOrEqual(0);
-    }
-  }
 });

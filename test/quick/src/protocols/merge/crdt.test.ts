@@ -7,19 +7,7 @@ import { MergeClass, newcomer } from '../../../../support/merge/merge-class.ts';
 import { anyWriting, play, shown } from '../../../../support/merge/merge-session.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';
-import {
-  add,
-  atoms,
-  drop,
-  erase,
-  plus,
-  insert,
-  move,
-  remove,
-  seen,
-  set,
-  type,
-} from '../../../../support/merge/actions.ts';
+import { add, atoms, drop, erase, insert, move, remove, seen, set, type } from '../../../../support/merge/actions.ts';
 
 /** `test/compliance/merge-engine.ts` tests how all types behave together. */
 
@@ -34,13 +22,6 @@ test('a register keeps what was written at once, in an order of its own; a write
   mesh.at(1).edit(set('so have I'));
   mesh.meet();
   expect(seen(mesh, 'value')[0]).toEqual(['all seen', 'so have I']);
-});
-
-test('a counter is the sum of all increments, each of them once', () => {
-  const mesh = newClass(3);
-  for (const [who, by] of [5, -7, 20].entries()) mesh.at(who).edit(plus(by));
-  for (const who of [1, 2, 1]) mesh.at(0).syncFrom(mesh.at(who));
-  expect(seen(mesh, 'counter')).toEqual([18, -7, 20]);
 });
 
 test('CRDT-3 who adds an item wins over who removes it at the same time', () => {

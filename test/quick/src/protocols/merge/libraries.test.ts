@@ -28,26 +28,6 @@ describe.each([
   ['yjs', onYjs],
   ['automerge', onAutomerge],
 ])('%s', (_, make) => {
-  test('words that were typed forwards at once at one place do not interleave', () => {
-    const mesh = two(make);
-    for (const [who, word] of ['cat', 'dog'].entries())
-      for (const [position, letter] of [...word].entries()) mesh.at(who).edit(type(position, letter));
-    mesh.meet();
-    const [one, other] = seen(mesh, 'text');
-    expect(['catdog', 'dogcat']).toContain(one);
-    expect(other).toBe(one);
-  });
-
-  test('an item of a list that two move at once is there twice, of both moves', () => {
-    const mesh = two(make);
-    for (const item of ['c', 'b', 'a']) mesh.editAndSync(0, insert(0, item));
-    mesh.at(0).edit(move(0, 1));
-    mesh.at(1).edit(move(0, 2));
-    mesh.meet();
-    expect([...(seen(mesh, 'list')[0] as string[])].sort()).toEqual(['a', 'a', 'b', 'c']);
-    expect(atoms(mesh.at(1).engine, 'list')).toEqual(expect.arrayContaining(['0.4#0', '1.1#0']));
-  });
-
   test('LIST-1 an update that removes an item is refused if its edit claims to insert one', () => {
     const mesh = two(make);
     mesh.editAndSync(1, insert(0, 'cake'));

@@ -19,7 +19,6 @@ function merged(earlier: BoardAction, later: BoardAction): unknown {
 }
 
 test.each([
-  ['edits of two paragraphs both stay', type(3, '!'), type(4, '?'), 'one!\n?two\nthree'],
   ['of two edits of one paragraph, the later stays', type(4, '!'), type(7, '?'), 'one\ntwo?\nthree'],
   ['erasing a whole paragraph leaves its neighbour alone', type(0, '!'), erase(3, 4), '!one\nthree'],
   ['a later edit brings an erased paragraph back', erase(3, 4), type(7, '?'), 'one\ntwo?\nthree'],

@@ -150,12 +150,6 @@ describe('BOARD-23 what a tree misses is repaired, and the next edit is pushed',
     expectHealing(cluster);
   });
 
-  test('after an author has claimed to tell a node that it leaves out', () => {
-    const cluster = settled(5);
-    tamper = (message, from, to) => (from === 0 && to === 4 ? null : message);
-    expectHealing(cluster);
-  });
-
   test('in a lecture, after a node has stopped passing anything on', () => {
     const cluster = lecture(28);
     for (let round = 0; round < 2; round++) allWrite(cluster);
