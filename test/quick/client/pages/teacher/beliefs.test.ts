@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { beliefsOf, majorityVerdictOn } from '#src/lesson/observer/beliefs.ts';
+import { beliefsOf } from '#src/lesson/observer/beliefs.ts';
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
@@ -22,12 +22,3 @@ test.for<Partial<ObservedNode>>([{ state: 'crashed' }, { state: 'asleep' }, { wa
     expect([...beliefsIf(otter).keys()]).toEqual([CROW, HERON]);
   },
 );
-
-test('no node has a vote on itself, so one against one is no majority', () => {
-  expect(majorityVerdictOn(OTTER, beliefsIf({}))).toEqual({
-    id: OTTER,
-    verdict: null,
-    votes: { alive: [HERON], suspect: [], dead: [CROW] },
-    disputed: true,
-  });
-});

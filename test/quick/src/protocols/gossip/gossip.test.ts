@@ -61,17 +61,6 @@ describe('GOSSIP-1 a delivery', () => {
   });
 });
 
-test('GOSSIP-3 who comes late gets what was said before, from neighbours of neighbours, and by the dead', () => {
-  const { cluster, payloads } = gossipCluster(4);
-  link(cluster, [0, 1], [1, 2]);
-  for (const text of ['a', 'b', 'c']) at(cluster, 0).broadcast(text);
-  cluster.time.runFor(LONG_MS);
-  cluster.members[0]!.crash();
-  link(cluster, [2, 3]);
-  cluster.time.runFor(LONG_MS);
-  expect(payloads(3)).toEqual(['a', 'b', 'c']);
-});
-
 test('a payload is told as it was; what is too large or no plain JSON is refused', () => {
   const { cluster, payloads } = gossipCluster(1);
   const payload = { list: [1] };

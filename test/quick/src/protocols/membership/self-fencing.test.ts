@@ -81,6 +81,6 @@ test.each<[string, Verdict[], Verdict | null]>([
   const voters = held.map((each, i) => [`voter ${i}` as NodeId, doubtsOf(each)] as const);
   const majority = majorityVerdictOn(of, new Map([...voters, [of, doubtsOf('alive')]]));
   expect(majority).toMatchObject({ id: of, verdict, disputed: true });
-  const deadTo = voters.flatMap(([by], i) => (held[i] === 'dead' ? [by] : []));
-  expect(majority.votes.dead).toEqual(deadTo);
+  const holding = (wanted: Verdict) => voters.flatMap(([by], i) => (held[i] === wanted ? [by] : []));
+  expect(majority.votes).toEqual({ alive: holding('alive'), suspect: holding('suspect'), dead: holding('dead') });
 });

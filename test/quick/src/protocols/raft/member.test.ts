@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { at, DELAY_MS, idOf, indexesOf, reload, step } from '../../../../support/simulated/clusters.ts';
 import { leaderOf, storeCluster } from '../../../../support/simulated/store-cluster.ts';
 
-/** `raft.test.ts` shows that Raft asks for its state to be saved. This shows that a member's disk really gets it. */
+/** Raft must ask for its vote to be saved, and the member's disk must really get it. */
 
 test('RAFT-2 a member that has crashed after its vote gives no other candidate of that term another', () => {
   const cluster = storeCluster();

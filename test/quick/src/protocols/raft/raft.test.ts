@@ -21,15 +21,6 @@ test('a higher term turns a leader into a follower, and an older one changes not
   expect([bench.leads, bench.ask(B, 'command', command(1))]).toEqual([false, [{ done: false, value: '', leader: A }]]);
 });
 
-test('RAFT-2 a member votes once a term, also after a crash', () => {
-  const bench = new RaftBench(raft);
-  expect(bench.ask(A, 'vote', vote(7))).toEqual([{ term: 7, yes: true }]);
-  bench.restart();
-  expect(bench.ask(B, 'vote', vote(7))).toEqual([{ term: 7, yes: false }]);
-  expect(bench.ask(A, 'vote', vote(7))).toEqual([{ term: 7, yes: true }]);
-  expect(bench.ask(B, 'vote', vote(8))).toEqual([{ term: 8, yes: true }]);
-});
-
 test('RAFT-3 it votes for nobody whose log is older than its own', () => {
   const bench = new RaftBench(raft, { term: 3, log: [entry(1, 1), entry(3, 2)] });
   expect(bench.ask(A, 'vote', vote(4, 9, 2))).toMatchObject([{ yes: false }]);

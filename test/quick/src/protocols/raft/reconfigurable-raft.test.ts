@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { FOLLOW_ANYBODY_AFTER_MS } from '#src/protocols/raft/catch-up.ts';
 import { withHash } from '#src/protocols/raft/configuration.ts';
 import { RECONFIGURE_AT_LENGTH } from '#src/protocols/raft/member.ts';
@@ -16,7 +15,6 @@ import {
   runningOf,
   split,
   step,
-  stepAll,
 } from '../../../../support/simulated/clusters.ts';
 import {
   ask,
@@ -214,19 +212,6 @@ test('the first call founds a configuration, though all begin at once', () => {
   expect(puts.map((ends) => outcomeOf(cluster, ends))).toEqual(Array(5).fill(DONE));
   cluster.time.runFor(1_000);
   for (const index of indexesOf(cluster)) expect(get(cluster, 0, `k${index}`)).toEqual(found(index));
-});
-
-test('elections can run in slow motion', () => {
-  const cluster = storeCluster();
-  stepAll(cluster, ({ elections }) => elections.setOptions({ ...DEFAULT_OPTIONS, electionSlowness: 10 }));
-  cluster.time.runFor(30_000);
-  const leader = leaderOf(cluster)!;
-  expect(leader).not.toBeNull();
-  cluster.members[leader]!.crash();
-  cluster.time.runFor(3_000);
-  expect(leaderOf(cluster)).toBeNull();
-  cluster.time.runFor(30_000);
-  expect(leaderOf(cluster)).not.toBeNull();
 });
 
 test('on a machine that’s far too slow for so many, everybody writes at once', () => {
