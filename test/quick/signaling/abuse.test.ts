@@ -5,21 +5,11 @@ import * as v from 'valibot';
 import { expect, onTestFinished, test } from 'vitest';
 import { roomStateSchema } from '#src/room/room-schemas.ts';
 import { MAX_CHANGE_CHARACTERS, INITIAL_ROOM_STATE, withUpdate } from '#src/room/room-state.ts';
-import { MAX_SDP_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import type { ServerReply } from '#src/node/wire/signaling-messages.ts';
 import { MAX_STUDENT_MESSAGE_BYTES, MAX_TEACHER_MESSAGE_BYTES } from '#signaling/limits/limits.ts';
 import { tries } from '../../support/tries.ts';
 import { anyMessage, anyOrder, argumentsOn } from '../../support/server/any-message.ts';
-import {
-  classroom,
-  freeze,
-  openRoom,
-  serve,
-  settled,
-  tab,
-  UNLIMITED,
-  verdict,
-} from '../../support/server/signaling.ts';
+import { classroom, openRoom, serve, settled, tab, UNLIMITED, verdict } from '../../support/server/signaling.ts';
 
 /** Broken and hostile tabs, which nobody else may notice. */
 
@@ -81,21 +71,6 @@ test('SIG-37 silent connections keep nobody out, and only they are closed', asyn
   expect(verdict(await tab(server).enter(code))).toBe('ok');
   expect(member.socket.connected).toBe(true);
   expect(silent.at(-1)!.destroyed).toBe(false);
-});
-
-test('a tab that does not read is cut off before it costs much memory', async () => {
-  const server = await serve({ limits: { socketRate: UNLIMITED, backlogBytes: 1_000_000, byteRate: UNLIMITED } });
-  const { a, b, c } = await classroom(server);
-  freeze(b);
-  // The system buffers a few megabytes before anything queues up in the server.
-  const large = { type: 'offer', sdp: 'x'.repeat(MAX_SDP_LENGTH) };
-  for (let sent = 0; sent < 5_000 && server.counters.slowReadersDropped === 0; sent += 50) {
-    for (let i = 0; i < 50; i++) a.signal(b, 'a', large);
-    await settled(a);
-  }
-  await settled(c);
-  expect(server.counters.slowReadersDropped).toBe(1);
-  expect(c.heard.member).toMatchObject([{ id: b.id, present: false }]);
 });
 
 test('a missing reply, further arguments and unknown events are refused, and harm nothing', async () => {

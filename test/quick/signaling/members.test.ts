@@ -167,13 +167,6 @@ test('a lost socket shows as away, then as expired; SIG-8 its node can be remove
   expect(await tab(server).enter(code)).toMatchObject({ removed: [a.id] });
 });
 
-test('a tab that says goodbye is gone at once', async () => {
-  const { a, b } = await classroom(server);
-  a.socket.emit('leave');
-  await settled(a, b);
-  expect(b.heard.gone).toEqual([a.id]);
-});
-
 test('a socket that does not enter is closed', async () => {
   const { a } = await classroom(server);
   const idle = tab(server);

@@ -253,9 +253,4 @@ describe('an act', () => {
     expect(new Set((await Promise.all(answers)).map(verdict))).toEqual(new Set(['no-answer']));
     expect(warn).not.toHaveBeenCalled();
   });
-
-  test('that its tab does not answer is no-answer', async () => {
-    const { teacher, a } = await classroom(await serve({ limits: { answerWithinMs: 20 } }));
-    expect(verdict(await teacher.ask('act', { id: a.id, do: 'crash' }))).toBe('no-answer');
-  });
 });

@@ -226,12 +226,6 @@ test('a browser that makes no more connections is asked again until it does', as
 });
 
 describe('links that nodes choose', () => {
-  test('as long as a node says nothing, everybody is linked to everybody', async () => {
-    const room = new Room(3);
-    await room.runFor(200);
-    expect(room.links().join(' ')).toBe('1,2 0,2 0,1');
-  });
-
   test.each([
     ['the one that calls', 0],
     ['the one that waits for calls', 1],

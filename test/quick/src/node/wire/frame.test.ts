@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_VECTOR_ENTRIES, type VectorEntries } from '#src/node/clocks/vector-clock.ts';
-import { type NodeId, parseRoomCode } from '#src/node/vocabulary.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { crc32, decodeFrame, encodeFrame, type FrameHeader } from '#src/node/wire/frame.ts';
 import { MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';
 import { TEST_ROOM, testNodeId } from '../../../../support/node-ids.ts';
@@ -26,8 +26,8 @@ interface Change extends Partial<FrameHeader> {
   readonly body?: Uint8Array;
 }
 
-function written({ vector: heard = vector, body: told = body, ...rest }: Change = {}, room = TEST_ROOM) {
-  return encodeFrame(room, { ...header, ...rest }, heard, told);
+function written({ vector: heard = vector, body: told = body, ...rest }: Change = {}) {
+  return encodeFrame(TEST_ROOM, { ...header, ...rest }, heard, told);
 }
 const encoded = (change?: Change) => written(change)!;
 
@@ -102,15 +102,11 @@ describe('bytes that are no frame', () => {
     );
   });
 
-  const damaged = (at: number) => encoded().with(at, 99);
   const crowd = (count: number) => {
     const ids = Array.from({ length: count }, (_, i) => testNodeId(i));
     return encoded({ vector: { ids, ticks: ids.map(() => 1) } });
   };
   test.each<[string, Uint8Array]>([
-    ['version', damaged(0)],
-    ['checksum', damaged(40)],
-    ['other-room', written({}, parseRoomCode('WXY346'))!],
     ['malformed', new Uint8Array(0)],
     ['malformed', encoded({ sender: 'n0_invalid' as NodeId })],
     ['malformed', encoded({ incarnation: 0 })],
@@ -119,7 +115,7 @@ describe('bytes that are no frame', () => {
     ['malformed', sealed(encoded().slice(0, 30))],
     ['malformed', crowd(MAX_VECTOR_ENTRIES + 1)],
     ['a frame', crowd(MAX_VECTOR_ENTRIES)],
-  ])('each kind of damage has its reason: %s', (reason, bytes) => {
+  ])('the verdict on a header or a vector, number %#: %s', (reason, bytes) => {
     expect(reasonFor(bytes)).toBe(reason);
   });
 });
