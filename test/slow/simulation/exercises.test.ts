@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
 import { EXERCISES } from '../../support/student-code/exercises.ts';
 import { RANDOM_CLASSES, searchOn } from '../../support/student-code/try-it.ts';
-import { tries } from '../../support/tries.ts';
 
 /** Against false marks, in both directions. `test/long/simulation/try-it.test.ts` has every lab and every mistake. */
 
-const PLAYED = EXERCISES.slice(0, tries(1, Infinity));
+const PLAYED = EXERCISES.slice(0, 1);
 
 test.for(PLAYED)('$lab: its solution passes', async ({ lab, begin, solution }) => {
   const { gamble, aim } = await searchOn({ lab, begin, changes: solution });

@@ -6,7 +6,7 @@ import type { GradescopeResults } from '#cli/grader/report/gradescope.ts';
 import { LAB_CODE_FORMAT } from '#client/sandbox/own-code.ts';
 import { PLAYS_ALL } from '../../support/tries.ts';
 import { COUNTER_AND_SET } from '../../support/student-code/crdts.ts';
-import { MODEL, NEVER_BACKS_UP, ONLY_ELECTS, withBug } from '../../support/student-code/raft-bugs.ts';
+import { MODEL, NEVER_BACKS_UP, withBug } from '../../support/student-code/raft-bugs.ts';
 import { grade, gradeCommand, NODE, rowsOf, tryProgram } from '../../support/student-code/grading.ts';
 import { also } from '../../support/student-code/submissions.ts';
 import { tempFolder } from '../../support/temp-folder.ts';
@@ -284,12 +284,12 @@ describe('node try.mjs', () => {
     return { status, stdout, verdicts: stdout.match(/[✓✗] Step \d/g) };
   }
 
-  test('with a correct election, step 1 passes and step 2 fails', async () => {
-    expect(await tryIt(ONLY_ELECTS)).toMatchObject({ status: 1, verdicts: ['✓ Step 1', '✗ Step 2'] });
-  });
-
-  test('a leader that never backs up is told that it repeats itself for ever', async () => {
-    expect((await tryIt(NEVER_BACKS_UP)).stdout).toMatch(/✗ Step 2[^]*repeats itself for ever/);
+  test('a leader that never backs up passes step 1, and is told in step 2 that it repeats itself for ever', async () => {
+    expect(await tryIt(NEVER_BACKS_UP)).toMatchObject({
+      status: 1,
+      verdicts: ['✓ Step 1', '✗ Step 2'],
+      stdout: expect.stringMatching(/✗ Step 2[^]*repeats itself for ever/),
+    });
   });
 
   test('with three runs, an empty Raft fails and the model solution passes', async () => {

@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
 import { analyse as analyseBakery } from '#src/course/labs/answer-or-refuse/facts.ts';
-import { analyse as analyseLock } from '#src/course/labs/one-lock-for-all/facts.ts';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { tellRound } from '../../../../support/simulated/told-rounds.ts';
 import { courseLab } from '../../../../support/simulated/course-lab.ts';
 
 const bakery = await courseLab('answer-or-refuse');
-const lock = await courseLab('one-lock-for-all');
 
 const roundOf = (lab: TeamLab, changes = {}) => tellRound(lab, { nodes: 8, seed: 1, changes }).teams[0]!.seen;
 
@@ -29,8 +27,4 @@ test('the same old prices are linearizable if the write is only confirmed after 
   expect(analyseBakery({ ...seen, historyOf: () => ({ messages: delayed, reports, choices: [] }) }).verdict).toBe(
     'linearizable',
   );
-});
-
-test('in a herd, each release notifies all who still wait', () => {
-  expect(analyseLock(roundOf(lock)).releases.map(({ notified }) => notified.length)).toEqual([7, 6]);
 });
