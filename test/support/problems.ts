@@ -9,3 +9,13 @@ export function problemOf(lab: string) {
   const { given, parts } = HANDBOOK.get(lab)!.problem;
   return { given, questions: parts.map(({ question }) => question), answers: parts.map(({ answer }) => answer) };
 }
+
+export const range = (length: number) => Array.from({ length }, (_, index) => index);
+export const oneTo = (last: number) => range(last).map((index) => index + 1);
+
+export function subsetsOf<T>(items: readonly T[]): T[][] {
+  return items.reduce<T[][]>((subsets, item) => subsets.flatMap((subset) => [subset, [...subset, item]]), [[]]);
+}
+
+export const yesOrNo = (isSo: boolean) => (isSo ? 'Yes' : 'No');
+export const percent = (share: number, decimals = 0) => `${(100 * share).toFixed(decimals)}%`;

@@ -1,16 +1,11 @@
 import { expect, test } from 'vitest';
-import { numbersIn, problemOf } from '../../../../support/problems.ts';
+import { numbersIn, problemOf, range, subsetsOf, yesOrNo } from '../../../../support/problems.ts';
 
-const range = (length: number) => Array.from({ length }, (_, index) => index);
-const yesOrNo = (isTrue: boolean) => (isTrue ? 'Yes' : 'No');
 const namesIn = (text: string): string[] => text.match(/\b[A-E]\b/g) ?? [];
-
-/** All sets of the nodes 0 to `count` − 1. */
-const subsetsOf = (count: number) => range(2 ** count).map((bits) => range(count).filter((node) => (bits >> node) & 1));
 
 /** By symmetry, one quorum can be the first nodes. */
 function smallestOverlap(count: number, size: number, otherSize: number): number {
-  const quorums = subsetsOf(count).filter(({ length }) => length === size);
+  const quorums = subsetsOf(range(count)).filter(({ length }) => length === size);
   return Math.min(...quorums.map((quorum) => quorum.filter((node) => node < otherSize).length));
 }
 
@@ -61,7 +56,7 @@ test('traitors: one round of relaying stands one traitor, but not two', () => {
   const median = (values: number[]) => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)];
   const readings = numbersIn(questions[0]!.split(':')[1]!);
   const correctCount = numbersIn(questions[1]!)[0]! - 1;
-  const alwaysAgree = subsetsOf(correctCount)
+  const alwaysAgree = subsetsOf(range(correctCount))
     .map((toldOne) => range(correctCount).map((node) => Number(toldOne.includes(node))))
     .every((relayed) => median([...relayed, 0]) === median([...relayed, 1]));
   const messages = (receivers: number, depth: number): number =>
@@ -97,7 +92,7 @@ test('pick-your-model: deciding early breaks agreement, and synchronous rounds r
   const isEnough = (rounds: number) =>
     range(rounds + 1).every((crashRound) =>
       nodes.every((crashed) =>
-        subsetsOf(nodes.length).every((reached) => survivorsAgree(rounds, crashRound, crashed, reached)),
+        subsetsOf(nodes).every((reached) => survivorsAgree(rounds, crashRound, crashed, reached)),
       ),
     );
 

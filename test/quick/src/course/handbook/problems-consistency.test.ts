@@ -3,16 +3,10 @@ import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import type { Operation } from '#src/simulator/checkers/history.ts';
 import { checkLinearizability } from '#src/simulator/checkers/linearizability.ts';
 import { registerModel, type CellAction } from '#src/simulator/checkers/models.ts';
-import { numbersIn, problemOf } from '../../../../support/problems.ts';
+import { numbersIn, oneTo, problemOf, range, subsetsOf, yesOrNo } from '../../../../support/problems.ts';
 
-const yesOrNo = (isSo: boolean) => (isSo ? 'Yes' : 'No');
 const capitalised = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
-const oneTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1);
 const matchesIn = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([match]) => match);
-
-function subsetsOf<T>(items: readonly T[]): T[][] {
-  return items.reduce<T[][]>((subsets, item) => subsets.flatMap((subset) => [subset, [...subset, item]]), [[]]);
-}
 
 function ordersOf<T>(items: readonly T[]): T[][] {
   if (items.length === 0) return [[]];
@@ -145,7 +139,7 @@ test('the-last-seat: an invariant needs no coordination if all reachable sets me
 test('read-it-twice: over all quorums, how often reads meet an unfinished write', () => {
   const { given, answers } = problemOf('read-it-twice');
   const [replicaCount = NaN, reachedCount = NaN, askedCount = NaN] = numbersIn(given);
-  const replicas = Array.from({ length: replicaCount }, (_, i) => i);
+  const replicas = range(replicaCount);
   const reads = subsetsOf(replicas)
     .filter(({ length }) => length === askedCount)
     .map((asked) => asked.some((replica) => replica < reachedCount));

@@ -1,9 +1,5 @@
 import { expect, test } from 'vitest';
-import { numbersIn, problemOf } from '../../../../support/problems.ts';
-
-const range = (length: number) => Array.from({ length }, (_, i) => i);
-const percent = (share: number) => `${Math.round(100 * share)}%`;
-const yesOrNo = (isSo: boolean) => (isSo ? 'Yes' : 'No');
+import { numbersIn, percent, problemOf, range, yesOrNo } from '../../../../support/problems.ts';
 
 test('spread-the-news: pull repairs more replicas than push, and a larger fanout misses fewer', () => {
   const { given, questions, answers } = problemOf('spread-the-news');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import { numbersIn, problemOf } from '../../../../support/problems.ts';
 
-const sumOf = (numbers: number[]) => numbers.reduce((sum, each) => sum + each, 0);
 const setText = (items: string[]) => `{${[...new Set(items)].sort().join(', ')}}`;
 const vectorsIn = (text: string) => text.match(/\[.*?\]/g)!.map(numbersIn);
 const setsIn = (text: string) => text.match(/\{.*?\}/g)!.map((set) => set.slice(1, -1).split(', '));

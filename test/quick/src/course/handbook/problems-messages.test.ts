@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
-import { numbersIn, problemOf } from '../../../../support/problems.ts';
+import { numbersIn, oneTo, percent, problemOf } from '../../../../support/problems.ts';
 
-const percent = (share: number, decimals = 0) => `${(100 * share).toFixed(decimals)}%`;
 const firstNumberIn = (text = '') => numbersIn(text)[0] ?? NaN;
-const oneTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1);
 
 test('did-it-arrive: the final value depends on how many request ids the server remembers', () => {
   const { given, questions, answers } = problemOf('did-it-arrive');
