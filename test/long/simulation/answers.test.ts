@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import { TEAM_LABS } from '#src/course/contents.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { countOutcomesByVariant, DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
+import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 
 /** How many rounds to play with each class size. Large classes take long. */
 const ROUNDS: readonly (readonly [nodes: number, rounds: number])[] = [
@@ -11,10 +10,9 @@ const ROUNDS: readonly (readonly [nodes: number, rounds: number])[] = [
 ];
 const TIMEOUT_MS = 900_000;
 
-test.each(TEAM_LABS)(
+test.each(SIMULATED_LABS)(
   'what usually happens in $name is marked as right, and rounds say why it happened',
-  async ({ load }) => {
-    const lab = withSystemModels(await load());
+  (lab) => {
     for (const [nodes, seeds] of ROUNDS)
       for (const { variant, roundCount, outcomes, rightAnswers, explainedCount } of countOutcomesByVariant(lab, {
         nodes,

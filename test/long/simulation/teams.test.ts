@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest';
-import { TEAM_LABS } from '#src/course/contents.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { TOTAL_TAPS } from '#src/course/labs/count-the-goals/goals.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { measuredForTheory } from '#src/lesson/lab-kit/measure.ts';
@@ -9,16 +7,16 @@ import { NOTHING_IMAGINED, slidesOf, factsOf } from '#src/lesson/lab-kit/telling
 import { playRound, DISRUPTIONS } from '#src/simulator/rounds/lab-round.ts';
 import { courseLab } from '../../support/simulated/course-lab.ts';
 import { playsOverOverlay } from '#src/lesson/lab-kit/group-size.ts';
+import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 
 const board = await courseLab('count-the-goals');
 
 const NODES = 150;
 
-test.for(TEAM_LABS)(
+test.for(SIMULATED_LABS)(
   'a lecture plays $name in teams while students leave and reload, and its numbers fit the theory',
   { timeout: 600_000 },
-  async ({ load }) => {
-    const lab = withSystemModels(await load());
+  (lab) => {
     const settings = defaultSettings(lab);
     const played = DISRUPTIONS.slice(0, 3).map((surprise, seed) =>
       playRound(lab, settings, seed + 1, {

@@ -18,7 +18,7 @@ import { faultsOfRound } from '../../support/simulated/round-faults.ts';
 import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { castOf, tellRound, type ToldClass } from '../../support/simulated/told-rounds.ts';
 import { tries } from '../../support/tries.ts';
-import { courseLab } from '../../support/simulated/course-lab.ts';
+import { courseLab, pressing } from '../../support/simulated/course-lab.ts';
 
 /** Lays out every picture of many simulated rounds. `slow/browser/stills.test.ts` measures some with the real font. */
 
@@ -164,7 +164,7 @@ test.for([{}, RACE])('a proposer whose bare majority has lost an acceptor asks t
 });
 
 test('a proposer that restarts after its rival is ready still asks its bare majority', async () => {
-  const lab = await courseLab('the-duel');
+  const lab = pressing(await courseLab('the-duel'), 'colour', undefined);
   const restart: ScriptStep<AnyLabTypes>[] = [
     {
       label: 'The second taps',
@@ -177,9 +177,8 @@ test('a proposer that restarts after its rival is ready still asks its bare majo
       until: ([{ upAt }]) => upAt !== null,
     },
   ];
-  const choices = { ...lab.choices, colour: { ...lab.choices['colour']!, simulatedChoice: () => undefined } };
   const steps: TeamLab['steps'] = (settings) => [...restart, ...lab.steps(settings)];
-  const { seen } = tellRound({ ...lab, choices, steps }, { nodes: 7, seed: 1, changes: RACE }).teams[0]!;
+  const { seen } = tellRound({ ...lab, steps }, { nodes: 7, seed: 1, changes: RACE }).teams[0]!;
   const [group] = seen.groups;
   const asked = seen.historyOf(group).messages.filter(({ from, type }) => from === group[0].id && type === 'prepare');
   expect(new Set(asked.map(({ to }) => to)).size).toBe(3);

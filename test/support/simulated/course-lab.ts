@@ -22,3 +22,9 @@ export async function guardedLab(name: string): Promise<TeamLab> {
   if (lab?.kind !== 'teams') throw new Error(`There’s no team lab ‘${name}’.`);
   return lab;
 }
+
+/** The same lab, if every student presses this. With `undefined`, nobody presses anything. */
+export const pressing = (lab: TeamLab, question: string, choice: unknown): TeamLab => ({
+  ...lab,
+  choices: { ...lab.choices, [question]: { ...lab.choices[question]!, simulatedChoice: () => choice } },
+});

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { TEAM_LABS, whyNoWhatIf } from '#src/course/contents.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
+import { whyNoWhatIf } from '#src/course/contents.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import type { RecordedRound } from '#src/simulator/rounds/recorded-round.ts';
 import { type RealRound, roundToChange } from '#src/simulator/what-if/round-to-change.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
 import { recordRound } from '../../../support/simulated/record-round.ts';
 import { courseLab } from '../../../support/simulated/course-lab.ts';
+import { SIMULATED_LABS } from '../../../support/simulated/lab-variants.ts';
 
 const didItArrive = await courseLab('did-it-arrive');
 const twoGenerals = await courseLab('two-generals');
@@ -64,7 +64,6 @@ test('a class that is too large or too small, or has unknown settings, still get
   expect(from).not.toBe(to);
 });
 
-test.each(TEAM_LABS)('pages say that $name has no ‘What if?’ only if it has no messages', async ({ name, load }) => {
-  const lab = withSystemModels(await load());
-  expect(whyNoWhatIf(name) !== undefined).toBe(Object.keys(lab.messages).length === 0);
+test.each(SIMULATED_LABS)('pages say that $name has no ‘What if?’ only if it has no messages', (lab) => {
+  expect(whyNoWhatIf(lab.name) !== undefined).toBe(Object.keys(lab.messages).length === 0);
 });

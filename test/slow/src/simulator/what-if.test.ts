@@ -1,12 +1,11 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { TEAM_LABS } from '#src/course/contents.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { timelineSchema } from '#src/room/activity/timeline.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
 import { courseLab } from '../../../support/simulated/course-lab.ts';
 import { hasFixedSize } from '#src/lesson/lab-kit/group-size.ts';
+import { SIMULATED_LABS } from '../../../support/simulated/lab-variants.ts';
 
 const didItArrive = await courseLab('did-it-arrive');
 const rumours = await courseLab('rumours');
@@ -51,8 +50,7 @@ test('a change can be undone', () => {
   expect(story!.moments[0]!.says).toMatchInlineSnapshot(`"Cleo’s message ‘buy’ to Ada arrived this time."`);
 });
 
-test.each(TEAM_LABS)('the story of $name shows the message that was changed', async ({ load }) => {
-  const lab = withSystemModels(await load());
+test.each(SIMULATED_LABS)('the story of $name shows the message that was changed', (lab) => {
   const round = { settings: defaultSettings(lab), nodes: hasFixedSize(lab) ? 4 : 5, seed: 1, changes: [] };
   const { messages } = whatIf(lab, round);
   // Some labs only use the services below them.

@@ -9,17 +9,11 @@ import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { textOf } from '#src/room/slides/words.ts';
 import { SIMULATED_LABS } from '../../../../support/simulated/lab-variants.ts';
 import { castOf, tellRound } from '../../../../support/simulated/told-rounds.ts';
-import { courseLab } from '../../../../support/simulated/course-lab.ts';
+import { courseLab, pressing } from '../../../../support/simulated/course-lab.ts';
 
 const sentencesOf = (slides: readonly Slide[]) => slides.map(({ says }) => textOf(says, () => 'X')).join('\n');
 
 const firstTeamOf = (lab: TeamLab, changes = {}, nodes = 7) => tellRound(lab, { nodes, seed: 1, changes }).teams[0]!;
-
-/** The same lab, if every student presses this. */
-const pressing = (lab: TeamLab, question: string, choice: unknown): TeamLab => ({
-  ...lab,
-  choices: { ...lab.choices, [question]: { ...lab.choices[question]!, simulatedChoice: () => choice } },
-});
 
 test.for(SIMULATED_LABS)('what a screen reader gets of a round of $name', (lab) => {
   const { players, teams } = tellRound(lab, { nodes: 7, seed: 1 });

@@ -1,19 +1,15 @@
 import { expect, test } from 'vitest';
-import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { protocolDefinitionOf, type LabNode } from '#src/lesson/lab-kit/lab-node.ts';
 import { assignmentOf, newRound } from '#src/lesson/lab-kit/round.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
-import { courseLab } from '../../../../support/simulated/course-lab.ts';
+import { courseLab, pressing } from '../../../../support/simulated/course-lab.ts';
 import { factsOf } from '#src/lesson/lab-kit/telling.ts';
 
 const lab = await courseLab('traitors');
 
-const withIdleCommanders: TeamLab = {
-  ...lab,
-  choices: { ...lab.choices, order: { ...lab.choices['order']!, simulatedChoice: () => undefined } },
-};
+const withIdleCommanders = pressing(lab, 'order', undefined);
 
 test.each([
   { nodes: 7, traitors: 1 },
@@ -48,8 +44,7 @@ test('a teacher who goes on without a traitor only has to say so once, for both 
 });
 
 test('the round waits for what its loyal lieutenants conclude', () => {
-  const choices = { ...lab.choices, opinion: { ...lab.choices.opinion, simulatedChoice: () => undefined } };
-  const { groups } = playRound({ ...lab, choices } as TeamLab, defaultSettings(lab), 1, {
+  const { groups } = playRound(pressing(lab, 'opinion', undefined), defaultSettings(lab), 1, {
     nodes: 7,
     reportLossShare: 0,
   });

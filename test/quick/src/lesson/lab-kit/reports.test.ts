@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import { TEAM_LABS } from '#src/course/contents.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { brokenProperties } from '#src/lesson/lab-kit/property.ts';
 import { PUZZLES, puzzlesOf } from '#src/course/puzzles.ts';
 import { detailOfReport, parseReport } from '#src/lesson/lab-kit/report.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { courseLab } from '../../../../support/simulated/course-lab.ts';
+import { SIMULATED_LABS } from '../../../../support/simulated/lab-variants.ts';
 
 const shop = await courseLab('did-it-arrive');
 
@@ -50,16 +49,12 @@ test.each([
   expect(broken).toMatchSnapshot();
 });
 
-test.each(TEAM_LABS)(
-  '$name names each property once, and its puzzles break one that exists',
-  async ({ name, load }) => {
-    const lab = withSystemModels(await load());
-    const puzzles = await Promise.all(puzzlesOf(name).map(async (each) => (await PUZZLES.get(each)!.load()).default));
-    for (const puzzle of [undefined, ...puzzles]) {
-      const names = lab.properties({ ...defaultSettings(lab), ...puzzle?.settings }).map((property) => property.name);
-      expect(names).toEqual([
-        ...new Set([...names, ...(puzzle && 'propertyToBreak' in puzzle ? [puzzle.propertyToBreak] : [])]),
-      ]);
-    }
-  },
-);
+test.each(SIMULATED_LABS)('$name names each property once, and its puzzles break one that exists', async (lab) => {
+  const puzzles = await Promise.all(puzzlesOf(lab.name).map(async (each) => (await PUZZLES.get(each)!.load()).default));
+  for (const puzzle of [undefined, ...puzzles]) {
+    const names = lab.properties({ ...defaultSettings(lab), ...puzzle?.settings }).map((property) => property.name);
+    expect(names).toEqual([
+      ...new Set([...names, ...(puzzle && 'propertyToBreak' in puzzle ? [puzzle.propertyToBreak] : [])]),
+    ]);
+  }
+});

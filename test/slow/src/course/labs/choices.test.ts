@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
-import { TEAM_LABS } from '#src/course/contents.ts';
-import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { tries } from '../../../../support/tries.ts';
+import { SIMULATED_LABS } from '../../../../support/simulated/lab-variants.ts';
 
 const CLASS = { nodes: 8, reportLossShare: 0, isBrief: true };
 
@@ -21,8 +20,7 @@ const CLASSES = [
   [last, []],
 ] as const;
 
-test.each(TEAM_LABS)('LAB-1 $name ends, whatever the class chooses, and even if somebody leaves', async ({ load }) => {
-  const lab = withSystemModels(await load());
+test.each(SIMULATED_LABS)('LAB-1 $name ends, whatever the class chooses, and even if somebody leaves', (lab) => {
   for (const [simulatedChoice, actions] of CLASSES.slice(0, tries(2, 4))) {
     const choices = Object.entries(lab.choices).map(([question, choice]) => [question, { ...choice, simulatedChoice }]);
     const played: TeamLab = { ...lab, choices: Object.fromEntries(choices) };
