@@ -1,40 +1,16 @@
 import { afterAll, expect, test } from 'vitest';
-import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { whatIf } from '#src/simulator/what-if/what-if.ts';
 import { EXERCISES } from '../../support/student-code/exercises.ts';
-import { SUBTLE_MISTAKES } from '../../support/student-code/subtle-mistakes.ts';
-import { RANDOM_CLASSES, searchOn, type Written } from '../../support/student-code/try-it.ts';
+import { RANDOM_CLASSES, searchOn, WRONG_PROTOCOLS } from '../../support/student-code/try-it.ts';
 
 /** No class that ‘Try it’ plays shows these. */
 const NOT_FOUND = ['a ballot after a restart has the same number', 'it votes for a node that knows less'];
-
-const WRONG: readonly (Written & { readonly kind: string; readonly name: string })[] = [
-  ...EXERCISE_LABS.map(({ name: lab }) => ({
-    kind: 'planted',
-    lab,
-    name: 'its deliberate bug',
-    begin: 'bug' as const,
-    changes: [],
-  })),
-  ...EXERCISES.flatMap(({ lab, begin, solution, mistakes }) =>
-    Object.entries(mistakes).map(([name, some]) => ({
-      kind: 'typical',
-      lab,
-      name,
-      begin,
-      changes: [...solution, ...some],
-    })),
-  ),
-  ...Object.entries(SUBTLE_MISTAKES).flatMap(([lab, mistakes]) =>
-    Object.entries(mistakes).map(([name, changes]) => ({ kind: 'subtle', lab, name, changes })),
-  ),
-];
 
 const table: { [kind: string]: { all: number; 'found by chance': number; 'found with aimed faults, too': number } } =
   {};
 afterAll(() => console.table(table));
 
-test.for(WRONG)('$lab: trying finds $name', async (wrong) => {
+test.for(WRONG_PROTOCOLS)('$lab: trying finds $name', async (wrong) => {
   const row = (table[wrong.kind] ??= { all: 0, 'found by chance': 0, 'found with aimed faults, too': 0 });
   const { written, gamble, aim } = await searchOn(wrong);
   const byChance = gamble(RANDOM_CLASSES)?.builtInFailsToo === false;

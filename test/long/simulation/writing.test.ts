@@ -1,34 +1,25 @@
 import { expect, test } from 'vitest';
-import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
-import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
-import { sourcesOf } from '#client/sandbox/sources.ts';
 import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import { compareWithTheory } from '#src/simulator/rounds/lab-statistics.ts';
+import { searchOn } from '../../support/student-code/try-it.ts';
 
 /** Tries more and more seeds, until the bug shows. So few never make a correct protocol look wrong. */
 const SEEDS = [4, 12, 40];
 
 test.each(EXERCISE_LABS)('the deliberate bug of $name is caught', async ({ name }) => {
-  const builtIn = Object.fromEntries(await sourcesOf(name));
-  const lab = compileLab(withSystemModels(builtInLab(name, builtIn)), await starterCodeOf(name, builtIn, 'bug'));
+  const { written } = await searchOn({ lab: name, begin: 'bug', changes: [] });
   const isCaught = (seeds: number) =>
-    compareWithTheory(lab, { nodes: 12, firstSeed: 1, seeds }).measures.some(
+    compareWithTheory(written, { nodes: 12, firstSeed: 1, seeds }).measures.some(
       ({ differsFromTheory }) => differsFromTheory,
     );
   expect(SEEDS.some(isCaught)).toBe(true);
 });
 
 test.each(EXERCISE_LABS)('the empty protocol of $name runs, and isn’t done', async ({ name }) => {
-  const builtIn = Object.fromEntries(await sourcesOf(name));
-  const lab = compileLab(withSystemModels(builtInLab(name, builtIn)), await starterCodeOf(name, builtIn, 'empty'));
-  const search = new CounterexampleSearch(lab, withSystemModels(builtInLab(name, builtIn)));
-  for (let run = 0; run < 10; run++) search.playRandom(run);
-  expect(
-    search.shortest(() => null),
-    'No class broke a limit, and all finished',
-  ).toMatchObject({ builtInFailsToo: false });
+  const { gamble } = await searchOn({ lab: name, begin: 'empty', changes: [] });
+  expect(gamble(10), 'No class broke a limit, and all finished').toMatchObject({ builtInFailsToo: false });
 });
 
 test.each(EXERCISE_LABS)('$name: its own protocol does nothing that it isn’t known for', async ({ load }) => {

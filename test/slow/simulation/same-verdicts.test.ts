@@ -7,7 +7,6 @@ import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { builtInLab, compileLab, compileRaft, problemOf } from '#client/sandbox/compile.ts';
 import { checkOptionsOf } from '#client/sandbox/guest/sandboxed-crdt.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
-import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { checkStep } from '#src/workshop/projects/build-crdt/search.ts';
@@ -26,8 +25,7 @@ import {
   withCommitBeyondRequest,
 } from '../../support/student-code/raft-bugs.ts';
 import { SUBMISSIONS } from '../../support/student-code/submissions.ts';
-import { SUBTLE_MISTAKES } from '../../support/student-code/subtle-mistakes.ts';
-import type { Written } from '../../support/student-code/try-it.ts';
+import { type Written, WRONG_PROTOCOLS } from '../../support/student-code/try-it.ts';
 import { RIGHT_RAFTS } from '../../support/student-code/unusual-rafts.ts';
 
 /** Every right and wrong solution of these tests, in the page and in the grader. They play the same runs, so few will do. */
@@ -102,18 +100,8 @@ describe('CONTRACT-4 CRDTs', () => {
 
 describe('CONTRACT-4 labs', () => {
   const solutions: (Written & { readonly name: string })[] = [
-    ...EXERCISE_LABS.map(({ name: lab }) => ({ lab, name: 'its deliberate bug', begin: 'bug' as const, changes: [] })),
-    ...EXERCISES.flatMap(({ lab, begin, solution, mistakes }) =>
-      Object.entries({ 'its solution': [], ...mistakes }).map(([name, some]) => ({
-        lab,
-        name,
-        begin,
-        changes: [...solution, ...some],
-      })),
-    ),
-    ...Object.entries(SUBTLE_MISTAKES).flatMap(([lab, mistakes]) =>
-      Object.entries(mistakes).map(([name, changes]) => ({ lab, name, changes })),
-    ),
+    ...EXERCISES.map(({ lab, begin, solution }) => ({ lab, name: 'its solution', begin, changes: solution })),
+    ...WRONG_PROTOCOLS,
   ];
   test.each(sample(solutions, ({ begin }) => [begin ?? 'built-in']))(
     '$lab: $name',

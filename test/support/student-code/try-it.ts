@@ -1,9 +1,11 @@
 import { starterCodeOf } from '#client/pages/write/lab/starters.ts';
 import { builtInLab, compileLab } from '#client/sandbox/compile.ts';
 import { sourcesOf } from '#client/sandbox/sources.ts';
+import { EXERCISE_LABS } from '#src/course/contents.ts';
 import { CounterexampleSearch } from '#src/simulator/search/search.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
-import { changed, type Exercise } from './exercises.ts';
+import { changed, type Exercise, EXERCISES } from './exercises.ts';
+import { SUBTLE_MISTAKES } from './subtle-mistakes.ts';
 
 /** As many as ‘Try it’ plays before it aims. */
 export const RANDOM_CLASSES = 200;
@@ -14,6 +16,29 @@ export interface Written {
   readonly begin?: Exercise['begin'];
   readonly changes: Exercise['solution'];
 }
+
+/** Every wrong protocol that we know for a lab. */
+export const WRONG_PROTOCOLS: readonly (Written & { readonly kind: string; readonly name: string })[] = [
+  ...EXERCISE_LABS.map(({ name: lab }) => ({
+    kind: 'planted',
+    lab,
+    name: 'its deliberate bug',
+    begin: 'bug' as const,
+    changes: [],
+  })),
+  ...EXERCISES.flatMap(({ lab, begin, solution, mistakes }) =>
+    Object.entries(mistakes).map(([name, some]) => ({
+      kind: 'typical',
+      lab,
+      name,
+      begin,
+      changes: [...solution, ...some],
+    })),
+  ),
+  ...Object.entries(SUBTLE_MISTAKES).flatMap(([lab, mistakes]) =>
+    Object.entries(mistakes).map(([name, changes]) => ({ kind: 'subtle', lab, name, changes })),
+  ),
+];
 
 /** Searches for a class that breaks this code, as the page and the grader do. */
 export async function searchOn({ lab, begin, changes }: Written) {
