@@ -3,8 +3,8 @@ import type { EventBody, TraceEvent } from '#src/node/trace/event.ts';
 import type { AnnotationDetail } from '#src/node/trace/state-annotations.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
-export function traceIndexOf(events: Iterable<TraceEvent>): TraceIndex {
-  const traceIndex = new TraceIndex();
+export function traceIndexOf(events: Iterable<TraceEvent>, capacity?: number): TraceIndex {
+  const traceIndex = new TraceIndex(capacity);
   for (const event of events) traceIndex.add(event);
   return traceIndex;
 }

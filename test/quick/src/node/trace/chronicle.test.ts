@@ -11,14 +11,9 @@ import { TracedIncarnation, receiptFrom, sendTo } from '../../../../support/trac
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { randomExecution } from '../../../../support/simulated/random-execution.ts';
 import { tries } from '../../../../support/tries.ts';
+import { traceIndexOf } from '../../../../support/traces/trace-builder.ts';
 
 const [A, B] = [testNodeId(0), testNodeId(1)];
-
-function traceIndexOf(events: Iterable<TraceEvent>, capacity?: number): TraceIndex {
-  const traceIndex = new TraceIndex(capacity);
-  for (const event of events) traceIndex.add(event);
-  return traceIndex;
-}
 
 function shuffled(events: readonly TraceEvent[], seed: number): TraceEvent[] {
   const random = new Random(`shuffle ${seed}`);

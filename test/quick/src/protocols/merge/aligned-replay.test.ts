@@ -3,9 +3,7 @@ import { AlignedReplay, countLostLetters } from '#src/protocols/merge/comparison
 import type { BoardAction, Edit } from '#src/protocols/merge/edit.ts';
 import { LIGHT_ENGINES } from '#src/protocols/merge/light-engines.ts';
 import { editsOfCase } from '#src/protocols/merge/comparison/merge-case.ts';
-
-const type = (position: number, text: string): BoardAction => ({ do: 'type', key: 'note', position, text });
-const erase = (position: number, count: number): BoardAction => ({ do: 'erase', key: 'note', position, count });
+import { erase, type } from '../../../../support/merge/actions.ts';
 
 /** Dove's words are lost to Swift's. Then Swift, who sees 'big old cat sat\ndog' in the CRDT, does this. */
 function after(action: BoardAction, engine: 'lww' | 'lww-paragraph') {
@@ -18,7 +16,7 @@ function after(action: BoardAction, engine: 'lww' | 'lww-paragraph') {
   const replay = new AlignedReplay(LIGHT_ENGINES[engine]);
   for (const edit of [...edits, informed]) replay.add(edit);
   const merged = replay.read();
-  return [merged.engine.value().text.get('note'), countLostLetters(merged)];
+  return [merged.engine.value().text.get('k'), countLostLetters(merged)];
 }
 
 test.each([

@@ -10,6 +10,7 @@ import { FIELD_KIND_BY_TYPE, crdtResultOf } from '#src/workshop/projects/build-c
 import { Random } from '#src/node/runtime/random.ts';
 import * as v from 'valibot';
 import { ALL_FIVE_STEPS, FOUR_STEPS, WRONG } from '../../../../support/student-code/crdts.ts';
+import { erase, type } from '../../../../support/merge/actions.ts';
 
 function replayed(code: string, type: CrdtType, all: readonly Edit[]) {
   const edits = all.filter(({ action }) => fieldKindOf(action) === FIELD_KIND_BY_TYPE[type]);
@@ -79,13 +80,10 @@ describe('a class’s edits, played through a student’s code', () => {
     expect(replayed(FOUR_STEPS, 'text', edits)).toMatchObject({ value: ours.text.get('field'), verdict: 'kept' });
   });
 
-  const type = (position: number, text: string): BoardAction => ({ do: 'type', key: 'note', position, text });
-  const erase = { do: 'erase', key: 'note', position: 0, count: 4 } as const;
-
   test('each letter has its author, even among equal letters', () => {
     const edits = editsOfCase({
       before: [type(0, 'Say Helo')],
-      apart: { Dove: [type(7, 'l'), erase], Swift: [type(7, 'l')] },
+      apart: { Dove: [type(7, 'l'), erase(0, 4)], Swift: [type(7, 'l')] },
     });
     const { value, parts } = replayed(ALL_FIVE_STEPS, 'text', edits);
     expect(value).toBe('Helllo');
@@ -107,7 +105,7 @@ describe('a class’s edits, played through a student’s code', () => {
   test('wrong code shows what it lost, what it miscounted, and that its nodes disagree', () => {
     const edits = editsOfCase({
       before: [type(0, 'The ')],
-      apart: { Dove: [type(4, 'cat')], Swift: [{ ...erase, position: 3, count: 1 }] },
+      apart: { Dove: [type(4, 'cat')], Swift: [erase(3, 1)] },
     });
     expect(replayed(WRONG['text: no tombstones']!.code, 'text', edits)).toMatchObject({
       verdict: 'lost',
