@@ -30,7 +30,7 @@ const remoteRequestSchema = v.variant('do', [
   /** `seen` is the position that the remote was showing. */
   v.strictObject({
     do: v.literal('press'),
-    move: v.picklist(['next', 'back']),
+    button: v.picklist(['next', 'back']),
     seen: v.pipe(v.string(), v.maxLength(MAX_POSITION_LENGTH)),
   }),
   /** Asks for the students, and for their words that are on the projector. */

@@ -58,7 +58,7 @@ export class RemoteSession {
   /** Does nothing without contact, because the teacher can't see where the class is. */
   async press(button: 'next' | 'back'): Promise<void> {
     if (this.contact.status !== 'connected' || this.prompter === null) return;
-    await this.#ask({ do: 'press', move: button, seen: this.prompter.controls.position });
+    await this.#ask({ do: 'press', button, seen: this.prompter.controls.position });
   }
 
   async listWords(): Promise<void> {

@@ -118,7 +118,7 @@ export interface Controls extends LessonButtons {
   readonly hasClassEnded: boolean;
   /** The teacher has pressed ‘Next’ on a plan's last screen. The leading page then saves the lesson as a file. */
   readonly isSaved: boolean;
-  /** A press of a guarded button would come too soon: the lesson has only just moved, or has only just asked for a second press. */
+  /** It's too soon for a guarded button: the lesson has only just moved, or has only just asked for a second press. */
   readonly isPausing: boolean;
   /** Asks for a button's second press. */
   readonly confirmation: { readonly isForNext: boolean; readonly prompt: string } | null;

@@ -134,7 +134,7 @@ test('a healed cut isn’t drawn again while its nodes’ next reports are on th
   expect(await room.world.within(1_000, () => cuts().length > 0)).toBeNull();
 });
 
-test('MOVE-3 two quick clicks in the picture both count, although the first has changed what ‘Next’ does', async () => {
+test('PRESS-1 two quick clicks in the picture both count, although the first has changed what ‘Next’ does', async () => {
   const { room, teacher, live, a2, b2 } = await sixInTwoRows();
   await teacher.act(({ session }) => {
     for (const { id } of [a2, b2])

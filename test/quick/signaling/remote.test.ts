@@ -28,7 +28,7 @@ async function ledRoom() {
 
 test('the leading page gets the remote’s request, and the remote gets its answer', async () => {
   const { ask, questions } = await ledRoom();
-  const press = { do: 'press', move: 'next', seen: 'here' };
+  const press = { do: 'press', button: 'next', seen: 'here' };
   expect(await ask(press)).toEqual({ ok: true, answer: 'an answer' });
   expect(questions).toEqual([{ from: 'remote', request: press }]);
 });
@@ -54,10 +54,10 @@ test.for([
 
 test.for([
   { do: 'simulate', changes: { count: 100 } },
-  { do: 'press', move: 'new class', seen: '' },
-  { do: 'press', move: { do: 'use plan', plan: null }, seen: '' },
+  { do: 'press', button: 'new class', seen: '' },
+  { do: 'press', button: { do: 'use plan', plan: null }, seen: '' },
   // Without a position, a press would skip the pause and the confirmation.
-  { do: 'press', move: 'next', seen: null },
+  { do: 'press', button: 'next', seen: null },
   { do: 'look', from: 'window' },
 ])('the leading page never gets %j from a remote', async (request) => {
   const { ask, questions } = await ledRoom();
@@ -83,7 +83,7 @@ test('a flood from many remotes doesn’t get the leading page disconnected', as
 test('a flood of presses is refused before the remote’s looks are', async () => {
   const { ask } = await ledRoom();
   const { burst } = REMOTE_CHANGE_RATE_PER_ROOM;
-  const presses = Array.from({ length: 1.5 * burst }, () => ask({ do: 'press', move: 'next', seen: 'here' }));
+  const presses = Array.from({ length: 1.5 * burst }, () => ask({ do: 'press', button: 'next', seen: 'here' }));
   const [look, ...replies] = (await Promise.all([ask(LOOK), ...presses])).map(verdict);
   expect([new Set(replies), look]).toEqual([new Set(['ok', 'too-fast']), 'ok']);
 });

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect } from 'vitest';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { WhatIfResult } from '#src/simulator/what-if/what-if.ts';
 import { Classroom, fullMesh, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
-import { lessonOf, playLab } from '../../support/tabs/played-lab.ts';
+import { labTitle, lessonOf, playLab } from '../../support/tabs/played-lab.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { WHAT_IF } from '../../support/tabs/controls.ts';

@@ -104,7 +104,7 @@ test('the teacher can go on without a student who doesn’t choose, and the roun
   expect(await teacher.reaches('result')).toMatchObject({ isDisturbed: false });
 });
 
-test('MOVE-3 a press for a move that is no longer on offer is dropped', async () => {
+test('PRESS-1 a press of a button that is no longer on offer is dropped', async () => {
   const room = await openClass();
   const { teacher } = room;
   await room.join(1);

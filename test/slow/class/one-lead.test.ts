@@ -45,7 +45,7 @@ async function secondWindowOf(room: VirtualClass, options?: Parameters<VirtualCl
   return window;
 }
 
-describe('MOVE-4 looking changes nothing', () => {
+describe('PRESS-2 looking changes nothing', () => {
   test('a glance at another view leaves the board’s wall standing, and so does ‘Heal all’, which says so', async () => {
     const { room, teacher, students } = await classOnBoard();
     await room.pass(2_000);
@@ -196,7 +196,7 @@ test('SIDES-2 the saved lesson keeps each round as it was, whatever is written l
   expect(shown.map((slides) => fatesOn(slides!).length)).toEqual([4, 4]);
 });
 
-test('MOVE-3 presses on a page that is still loading its lesson do nothing', async () => {
+test('PRESS-1 presses on a page that is still loading its lesson do nothing', async () => {
   const { room, teacher } = await classAt([QUESTION, SECOND_QUESTION]);
   await teacher.next('answers');
   await teacher.reload();

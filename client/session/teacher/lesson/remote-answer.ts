@@ -20,7 +20,7 @@ export interface LeadingPage {
 export async function answerRemote(request: RemoteRequest, page: LeadingPage): Promise<RemoteAnswer> {
   const { room, runner, labWatch } = page;
   const { observer } = room;
-  if (request.do === 'press') runner.dispatch({ type: 'press', press: { button: request.move, seen: request.seen } });
+  if (request.do === 'press') runner.dispatch({ type: 'press', press: { button: request.button, seen: request.seen } });
   const problem = request.do === 'hide' ? await hide(request, page) : null;
   const view = labWatch.viewOf(recordOf(observer.roomState));
   const votes = view?.phase === 'ask' ? { answeredCount: view.answeredCount, expectedCount: view.expectedCount } : null;

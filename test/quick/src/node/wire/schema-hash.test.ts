@@ -82,7 +82,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, observerSyncSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 57, signaling.SIGNALING_VERSION, '6e6a20bb4330b90a'] as const),
+    ...(['signaling', 58, signaling.SIGNALING_VERSION, 'b5bd470732db3049'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
