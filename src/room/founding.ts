@@ -28,8 +28,7 @@ export const foundingSchema = v.strictObject({
 export type Founding = v.InferOutput<typeof foundingSchema>;
 
 /** Whether `a` replaces `b`: the later epoch wins, then an order that all nodes agree on. */
-export function isNewer(a: Founding, b: Founding | null): boolean {
-  if (b === null) return true;
+export function isNewer(a: Founding, b: Founding): boolean {
   if (a.epoch !== b.epoch) return isLaterEpoch(a.epoch, b.epoch);
   if (a.by.id !== b.by.id) return a.by.id > b.by.id;
   return a.by.incarnation > b.by.incarnation;
