@@ -25,16 +25,10 @@ export const MAX_AHEAD_MS: Milliseconds = 60_000;
 
 export class HybridClock {
   private readonly wallClock: () => Milliseconds;
-  private time: HybridTime;
+  private time: HybridTime = { physical: 0, logical: 0 };
 
-  /** @param initial this node's last time before a restart, if it remembers one */
-  constructor(wallClock: () => Milliseconds, initial: HybridTime = { physical: 0, logical: 0 }) {
+  constructor(wallClock: () => Milliseconds) {
     this.wallClock = wallClock;
-    this.time = initial;
-  }
-
-  get now(): HybridTime {
-    return this.time;
   }
 
   tick(): HybridTime {

@@ -15,7 +15,6 @@ describe('the rules of the paper', () => {
     expect(clock.tick()).toEqual(at(5_000, 2));
     time.pass(4_001);
     expect(clock.tick()).toEqual(at(5_001));
-    expect(new HybridClock(() => 10, at(50, 2)).tick()).toEqual(at(50, 3));
   });
 
   test.each([
@@ -25,12 +24,16 @@ describe('the rules of the paper', () => {
     ['the message is behind', 1_000, at(900, 99), at(1_500, 4)],
     ['the wall clock is ahead of both', 3_000, at(2_000, 7), at(3_000)],
   ])('a receipt when %s', (_which, wallClockMs, sentAt, time) => {
-    const clock = new HybridClock(() => wallClockMs, at(1_500, 3));
+    let now = 1_000;
+    const clock = new HybridClock(() => now);
+    expect(clock.receive(at(1_500, 2))).toEqual(at(1_500, 3));
+    now = wallClockMs;
     expect(clock.receive(sentAt)).toEqual(time);
   });
 
   test('a full counter carries into the physical part, and order holds', () => {
-    const clock = new HybridClock(() => 1_000, at(1_000, MAX_LOGICAL - 1));
+    const clock = new HybridClock(() => 1_000);
+    clock.receive(at(1_000, MAX_LOGICAL - 2));
     expect([clock.tick(), clock.tick()]).toEqual([at(1_000, MAX_LOGICAL), at(1_001)]);
     expect(clock.receive(at(1_001, MAX_LOGICAL))).toEqual(at(1_002));
   });
@@ -64,21 +67,21 @@ test('HLC-3 whatever nodes do whose wall clocks jump, order respects happened-be
       const errors = Array.from({ length: NODES }, () => 0);
       const wallClock = (node: number) => time.now() + errors[node]!;
       const clocks = errors.map((_, node) => new HybridClock(() => wallClock(node)));
+      const latest = errors.map(() => at(0));
       const sent: HybridTime[] = [];
       for (const { node, do: what, which, passed, error } of run) {
         time.pass(passed);
         const clock = clocks[node]!;
         if (what === 'set wall clock') errors[node] = error;
         if (what === 'set wall clock' || (what === 'receive' && sent.length === 0)) continue;
-        const causes = [clock.now];
-        if (what === 'receive') {
-          causes.push(sent[which % sent.length]!);
-          clock.receive(causes[1]!);
-        } else clock.tick();
-        if (what === 'send') sent.push(clock.now);
-        for (const cause of causes) expect(compareHybrid(cause, clock.now)).toBeLessThan(0);
-        expect(clock.now.physical).toBeGreaterThanOrEqual(Math.floor(wallClock(node)));
-        expect(clock.now.physical).toBeLessThanOrEqual(time.now() + EPSILON);
+        const causes = [latest[node]!];
+        if (what === 'receive') causes.push(sent[which % sent.length]!);
+        const now = what === 'receive' ? clock.receive(causes[1]!) : clock.tick();
+        latest[node] = now;
+        if (what === 'send') sent.push(now);
+        for (const cause of causes) expect(compareHybrid(cause, now)).toBeLessThan(0);
+        expect(now.physical).toBeGreaterThanOrEqual(Math.floor(wallClock(node)));
+        expect(now.physical).toBeLessThanOrEqual(time.now() + EPSILON);
       }
     }),
     { numRuns: tries(100, 3_000) },
