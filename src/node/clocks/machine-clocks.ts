@@ -21,13 +21,9 @@ export class WallClock {
 
   readonly now = (): Milliseconds => {
     const trueTime = this.#trueTime();
-    return trueTime + this.#errorAt(trueTime);
+    const error = this.#offset + this.#jumpSum + this.#drift.at(trueTime);
+    return trueTime + error;
   };
-
-  /** How far this clock is from the true time. Protocols can't read this value. */
-  get error(): Milliseconds {
-    return this.#errorAt(this.#trueTime());
-  }
 
   get driftPpm(): number {
     return this.#drift.ppm;
@@ -45,10 +41,6 @@ export class WallClock {
 
   jump(byMs: Milliseconds): void {
     this.#jumpSum += byMs;
-  }
-
-  #errorAt(trueTime: Milliseconds): Milliseconds {
-    return this.#offset + this.#jumpSum + this.#drift.at(trueTime);
   }
 }
 

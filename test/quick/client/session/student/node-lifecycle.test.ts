@@ -201,7 +201,8 @@ describe('a tab under the teacher’s network', () => {
     lifecycle.protocols!.host.after(1_000, () => (rangAt = time.now()));
     const clocks = { wallOffsetMs: 5_000, driftPpm: 100_000 };
     take({ version: 5, title: 'sets a clock', conditions: [{ id: SELF, ...clocks }] });
-    expect(lifecycle.wallClock.error).toBeGreaterThanOrEqual(5_000);
+    const trueTime = performance.timeOrigin + time.now();
+    expect(lifecycle.wallClock.now() - trueTime).toBeGreaterThanOrEqual(5_000);
     time.runFor(2_000);
     // A clock that runs 10% too fast shows 1,000 ms after 909.
     expect(rangAt - startedAt).toBeCloseTo(1_000 / 1.1, 3);

@@ -63,17 +63,18 @@ describe('a monotonic clock', () => {
 test('offset, drift and jumps of a wall clock add up; a new offset or drift replaces its own alone', () => {
   const time = new TrueTime(1.7e12);
   const clock = new WallClock(time.now);
+  const error = () => clock.now() - time.now();
   time.pass(DAY);
-  expect([clock.now(), clock.error]).toEqual([1.7e12 + DAY, 0]);
+  expect(clock.now()).toBe(1.7e12 + DAY);
   clock.setOffset(500);
   clock.jump(70);
   clock.setDriftPpm(1_000);
   time.pass(HOUR);
-  expect(clock.error).toBeCloseTo(500 + 70 + 3_600, 6);
+  expect(error()).toBeCloseTo(500 + 70 + 3_600, 6);
   clock.setOffset(-200);
   clock.setDriftPpm(-500);
   clock.jump(-3_000);
-  expect(clock.error).toBeCloseTo(-200 + 70 - 3_000 + 3_600, 6);
+  expect(error()).toBeCloseTo(-200 + 70 - 3_000 + 3_600, 6);
   time.pass(HOUR);
-  expect(clock.error).toBeCloseTo(-200 + 70 - 3_000 + 3_600 - 1_800, 6);
+  expect(error()).toBeCloseTo(-200 + 70 - 3_000 + 3_600 - 1_800, 6);
 });
