@@ -292,10 +292,6 @@ export class StableStore {
     for (const [key, value] of disk?.load() ?? []) this.#set(key, value, encodedBytes(value));
   }
 
-  get size(): number {
-    return this.#entries.size;
-  }
-
   get(key: string): Json | undefined {
     const entry = this.#entries.get(key);
     return entry && copyJson(entry.value);

@@ -25,10 +25,6 @@ export class Causality {
     this.onEvict = onEvict;
   }
 
-  get size(): number {
-    return this.retained.size;
-  }
-
   /** Returns false for a duplicate. */
   add(event: TraceEvent): boolean {
     if (!this.historyOf(event.node).add(event)) return false;
@@ -174,10 +170,6 @@ class RingBuffer<T> {
 
   constructor(capacity: number) {
     this.capacity = capacity;
-  }
-
-  get size(): number {
-    return this.ring.length;
   }
 
   /** @returns the oldest item, if the new one has overwritten it */

@@ -97,7 +97,7 @@ describe('by hand', () => {
     expect(past(index, b2)).toEqual([b1, a1, a2]);
     expect(future(index, a1)).toEqual([b2, a2]);
     expect([a1, a2, c1].map((event) => index.order(event, b1))).toEqual(Array(3).fill('concurrent'));
-    expect([index.add({ ...a1 }), index.size]).toEqual([false, 5]);
+    expect([index.add({ ...a1 }), index.eventsOf(A)]).toEqual([false, [a1, a2]]);
   });
 
   test('the newest are kept, and nothing of the others', () => {

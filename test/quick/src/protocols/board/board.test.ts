@@ -521,6 +521,6 @@ describe('the disk', () => {
       expect(board.load()).toEqual(edits.slice(0, from).map((edit) => ({ edit, bytes: encodeEdit(edit) })));
       for (const edit of edits.slice(from, from + 100)) board.append([encodeEdit(edit)]);
     }
-    expect(disk.size).toBeLessThan(30);
+    expect(disk.keys('').length).toBeLessThan(30);
   });
 });
