@@ -96,11 +96,11 @@ export class MemoryNetwork {
     this.#closeDirection(b, a, reason);
   }
 
-  /** Closes all links of a transport, and forgets those that would reopen when a cut ends. */
-  disconnectAll(transport: MemoryTransport, reason: string): void {
+  /** Closes all links of a transport that stops, and forgets those that would reopen when a cut ends. */
+  disconnectAll(transport: MemoryTransport): void {
     for (const [key, pair] of this.#cutPairs) if (pair.includes(transport)) this.#cutPairs.delete(key);
     for (const { from, to } of this.#directions) {
-      if (from === transport) this.disconnect(from, to, reason);
+      if (from === transport) this.disconnect(from, to, 'stopped');
     }
   }
 
@@ -215,7 +215,7 @@ export class MemoryTransport implements Transport {
 
   stop(): void {
     this.#listener = null;
-    this.#network.disconnectAll(this, 'stopped');
+    this.#network.disconnectAll(this);
   }
 
   neighbours(): readonly NodeId[] {

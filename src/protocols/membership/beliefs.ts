@@ -109,7 +109,7 @@ export class Beliefs {
   /** A new link doesn't revive a node that was declared dead: the node has to refute that itself. */
   linkOpened(id: NodeId): Peer {
     const existing = this.roster.get(id);
-    const member = existing ?? this.roster.addNeighbour(id, 'its link opened', this.#now());
+    const member = existing ?? this.roster.addNeighbour(id, this.#now());
     member.isLinked = true;
     member.serverSawDisconnectAt = null;
     member.heardByAnyAt = this.#now();
@@ -151,7 +151,7 @@ export class Beliefs {
     const transitMs = claim.id === from ? 0 : (this.roster.get(from)?.rttMs ?? 0) / 2;
     const heardAt = now - claim.heardMs - transitMs;
     const existing = this.roster.get(claim.id);
-    const member = existing ?? this.roster.addFromGossip(claim.id, 'others told of it', now, heardAt);
+    const member = existing ?? this.roster.addFromGossip(claim.id, now, heardAt);
     if (member === undefined) return;
     if (claim.incarnation >= member.incarnation) member.heardByAnyAt = Math.max(member.heardByAnyAt, heardAt);
     if (outranks(claim, member)) {

@@ -135,18 +135,18 @@ export class Roster {
    * heard less recently, and otherwise this returns undefined. Without that rule, two nodes would keep reminding each
    * other of the nodes that the other has just forgotten.
    */
-  addFromGossip(id: NodeId, reason: string, now: Milliseconds, heardByAnyAt: Milliseconds): Peer | undefined {
+  addFromGossip(id: NodeId, now: Milliseconds, heardByAnyAt: Milliseconds): Peer | undefined {
     const isFull = this.members.size >= MAX_KNOWN_NODES;
     if (isFull && !this.forgetOne((member) => member.isDead && member.heardByAnyAt < heardByAnyAt)) return undefined;
-    return this.add(new Peer(id, reason, now, heardByAnyAt));
+    return this.add(new Peer(id, 'others told of it', now, heardByAnyAt));
   }
 
   /** Adds a node whose link has opened. If there's no room, a node without a link is forgotten. */
-  addNeighbour(id: NodeId, reason: string, now: Milliseconds): Peer {
+  addNeighbour(id: NodeId, now: Milliseconds): Peer {
     if (this.members.size >= MAX_KNOWN_NODES && !this.forgetOne((member) => member.isDead)) {
       this.forgetOne(() => true);
     }
-    return this.add(new Peer(id, reason, now, now));
+    return this.add(new Peer(id, 'its link opened', now, now));
   }
 
   private add(member: Peer): Peer {
