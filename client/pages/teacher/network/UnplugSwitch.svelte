@@ -1,11 +1,12 @@
 <script lang="ts">
+  import { isTeamLabOpen } from '#src/room/plugs/pulled-plugs.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Switch from '../../../ui/Switch.svelte';
   import { PendingChanges } from '../pending-changes.svelte.ts';
 
   /**
    * A switch that lets students unplug each other's nodes, which cuts all of a node's links. It has no effect during a
-   * lab, so it isn't shown then.
+   * team lab, so it isn't shown then.
    */
   const { snapshot, actions }: { snapshot: TeacherSnapshot; actions: Pick<TeacherActions, 'change'> } = $props();
 
@@ -18,7 +19,7 @@
   const displayedOptions = $derived(pending.problem === null ? pending.current : snapshot.roomState.choices);
 </script>
 
-{#if snapshot.activity === null}
+{#if !isTeamLabOpen(snapshot.roomState)}
   <div>
     <Switch
       on={displayedOptions.studentsMayUnplug}
