@@ -3,7 +3,7 @@
   import type { ReplayState } from '../../session/replay/replay.svelte.ts';
   import PageHeader from '../../views/page/PageHeader.svelte';
   import Boundary from '../../ui/Boundary.svelte';
-  import OpenFile from './OpenFile.svelte';
+  import FileButton from '../../ui/FileButton.svelte';
   import ReplayRoom from './ReplayRoom.svelte';
 
   /** Asks for the file of a recorded lesson, shows the progress of reading it, and then plays it. */
@@ -16,6 +16,7 @@
   }
   const { state: replay, problem, onopen, oncontrol }: Props = $props();
 
+  const FILE_TYPES = '.ndjson,application/x-ndjson';
   const DATE_FORMAT = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
   let isDraggedOver = $state(false);
 
@@ -41,7 +42,7 @@
   {#if replay.status === 'open'}
     {const { head: fileHeader, name: fileName } = $derived(replay.recording)}
     <PageHeader code={fileHeader.room} subtitle="{fileName}, of {DATE_FORMAT.format(fileHeader.exportedAt)}">
-      <OpenFile {onopen} label="Open another" />
+      <FileButton accept={FILE_TYPES} {onopen}>Open another</FileButton>
     </PageHeader>
   {:else}
     <PageHeader code="" subtitle="" />
@@ -66,7 +67,7 @@
         Open a recording that you exported from the teacher’s page. It needs no network: what happened is all in the
         file.
       </p>
-      <p><OpenFile {onopen} label="Open a recording" isMain /></p>
+      <p><FileButton look="main" accept={FILE_TYPES} {onopen}>Open a recording</FileButton></p>
       <p class="muted">Or drop the file anywhere on this page.</p>
     </main>
   {/if}

@@ -2,6 +2,7 @@
   import { onMount, type Snippet } from 'svelte';
   import { saveFile } from '../../platform/save-file.ts';
   import Button from '../../ui/Button.svelte';
+  import FileButton from '../../ui/FileButton.svelte';
   import EditorLayout from './editor/EditorLayout.svelte';
   import type { ProjectEditor } from './editor/project-editor.ts';
 
@@ -13,22 +14,15 @@
     title: string;
     /** Its `workbench` holds the code and the results, and its `help` the completions and the reference of types. */
     editor: ProjectEditor;
-    /** Names the file chooser for a screen reader. */
-    fileLabel: string;
     /** Shown next to the button ‘Try it’, which runs the tests. */
     status: Snippet;
     children: Snippet;
   }
-  const { title, editor, fileLabel, status, children }: Props = $props();
+  const { title, editor, status, children }: Props = $props();
   const { workbench, help } = $derived(editor);
   const { file: fileName } = $derived(workbench.project);
-  let fileInput = $state<HTMLInputElement>();
 
-  async function openChosenFile({ currentTarget: input }: { currentTarget: HTMLInputElement }): Promise<void> {
-    const [chosenFile] = input.files ?? [];
-    input.value = '';
-    if (chosenFile) editor.replaceCode(await chosenFile.text());
-  }
+  const openFile = async (file: File) => editor.replaceCode(await file.text());
 
   onMount(() => () => editor.workbench.removeSandboxes());
 </script>
@@ -39,15 +33,7 @@
   <span class="small muted">{fileName}</span>
   <span class="small">
     <Button look="plain" onclick={() => saveFile(new Blob([workbench.code]), fileName)}>Save it to hand in</Button>
-    <Button look="plain" onclick={() => fileInput?.click()}>Open…</Button>
-    <input
-      bind:this={fileInput}
-      type="file"
-      accept=".ts,.js,.txt"
-      hidden
-      onchange={openChosenFile}
-      aria-label={fileLabel}
-    />
+    <FileButton look="plain" accept=".ts,.js,.txt" onopen={openFile}>Open…</FileButton>
   </span>
 {/snippet}
 

@@ -5,6 +5,7 @@
   import { MAX_FILE_LENGTH, planInFile } from '#src/lesson/plan/plan-file.ts';
   import Button from '../../ui/Button.svelte';
   import ConfirmButton from '../../ui/ConfirmButton.svelte';
+  import FileButton from '../../ui/FileButton.svelte';
   import { PlanDraft, EMPTY_PLAN } from './draft.svelte.ts';
   import { deletePlan, existingOrNewIdFor, newId, savedPlans, savePlan } from './saved-plans.ts';
 
@@ -20,13 +21,8 @@
 
   let ownPlans = $state.raw(savedPlans());
   let fileMessage = $state.raw<{ readonly text: string; readonly isProblem: boolean } | null>(null);
-  let fileInput: HTMLInputElement;
 
-  async function openFile(): Promise<void> {
-    const [file] = fileInput.files ?? [];
-    // Without this reset, choosing the same file again after mending it would fire no change event.
-    fileInput.value = '';
-    if (!file) return;
+  async function openFile(file: File): Promise<void> {
     // The limit counts characters, of up to four bytes each. Reading one byte more shows that a file is too long.
     const parsed = await planInFile(await file.slice(0, 4 * MAX_FILE_LENGTH + 1).text(), CATALOGUE);
     if ('problem' in parsed) {
@@ -88,8 +84,7 @@
   </p>
   <p class="flex-row wrap">
     <Button look="main" onclick={() => onedit(new PlanDraft(EMPTY_PLAN, newId()))}>Make a plan</Button>
-    <Button onclick={() => fileInput.click()}>Open a file…</Button>
-    <input type="file" hidden accept=".yaml,.yml,.json,.txt" bind:this={fileInput} onchange={() => void openFile()} />
+    <FileButton accept=".yaml,.yml,.json,.txt" onopen={openFile}>Open a file…</FileButton>
   </p>
   {#if fileMessage}<p class={{ alarm: fileMessage.isProblem }} role={fileMessage.isProblem ? 'alert' : 'status'}>
       {fileMessage.text}

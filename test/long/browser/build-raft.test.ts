@@ -99,7 +99,7 @@ test('students build Raft in the page, or with the folder that it offers', async
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: EDITOR.handIn }).click();
   expect(readFileSync(await (await saving).path(), 'utf8')).toBe(withBug('a vote isn’t saved'));
-  await page.getByLabel(EDITOR.raftFile).setInputFiles({
+  await page.locator('input[type=file]').setInputFiles({
     name: FILE,
     mimeType: 'text/plain',
     buffer: Buffer.from(MODEL),

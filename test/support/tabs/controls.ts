@@ -322,7 +322,6 @@ export const EDITOR = {
   whatIf: 'What if a message had been lost?',
   download: 'Download the folder',
   handIn: 'Save it to hand in',
-  raftFile: 'A file with your Raft',
   untriedCrdtStep: (number: number, title: string) => `${number} ${title}`,
   brokenCrdtStep: (title: string) => `✗ ${title}`,
   showCrdtHint: (number: number, count: number) => `Show hint ${number} of ${count}`,

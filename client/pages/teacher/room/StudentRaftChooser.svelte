@@ -2,6 +2,7 @@
   import type { ProtocolOptions } from '#src/room/protocol-options.ts';
   import type { TeacherActions } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
+  import FileButton from '../../../ui/FileButton.svelte';
   import { getHidden } from '../../../views/hidden-words.ts';
   import { raftAuthorOf } from './raft-author.ts';
 
@@ -14,17 +15,14 @@
   }
   const { raft, actions, offline }: Props = $props();
   const hidden = getHidden();
-  let fileInput = $state<HTMLInputElement>();
   let problem = $state<string | null>(null);
 
   const useRaft = async (raft: ProtocolOptions['raft']) => {
     problem = await actions.change({ do: 'choose', choices: { raft } });
   };
 
-  async function onFileChosen(): Promise<void> {
-    const [file] = fileInput!.files ?? [];
-    fileInput!.value = '';
-    if (file) await useRaft({ by: file.name.replace(/\.\w+$/, ''), code: await file.text() });
+  async function useFile(file: File): Promise<void> {
+    await useRaft({ by: file.name.replace(/\.\w+$/, ''), code: await file.text() });
   }
 </script>
 
@@ -35,15 +33,7 @@
   </p>
 {:else}
   <p>
-    <Button look="plain" disabled={offline} onclick={() => fileInput!.click()}>Run a student’s Raft…</Button>
-    <input
-      bind:this={fileInput}
-      type="file"
-      accept=".ts,.js"
-      hidden
-      onchange={onFileChosen}
-      aria-label="A student’s Raft"
-    />
+    <FileButton look="plain" disabled={offline} accept=".ts,.js" onopen={useFile}>Run a student’s Raft…</FileButton>
   </p>
 {/if}
 {#if problem}<p class="alarm small" role="alert">{problem}</p>{/if}

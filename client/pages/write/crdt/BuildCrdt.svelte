@@ -56,7 +56,7 @@
   </p>
 {/snippet}
 
-<ProjectPage title="Build a CRDT" fileLabel="A file with your CRDTs" {editor} {status}>
+<ProjectPage title="Build a CRDT" {editor} {status}>
   {#if triedCode === null && !workbench.stepsEverPassed.has(1)}
     <p>
       A CRDT is data that every node, such as a phone, may edit without asking the others, and that still ends up the

@@ -46,7 +46,7 @@
   </p>
 {/snippet}
 
-<ProjectPage title="Build Raft" fileLabel="A file with your Raft" {editor} {status}>
+<ProjectPage title="Build Raft" {editor} {status}>
   <ol class={['steps', { old: workbench.isResultStale }]}>
     {#each RAFT_STEPS as { title, task }, i (title)}
       <li
