@@ -11,7 +11,7 @@
   const { name, onsolved }: { name: string; onsolved?: () => void } = $props();
 
   // This only changes when the name does, so a parent that passes the same name again doesn't reload the puzzle.
-  const entry = $derived(PUZZLES.get(name));
+  const entry = $derived(PUZZLES.get(name)!);
 
   function markSolved(): void {
     markDone(`puzzle:${name}`);
@@ -20,17 +20,13 @@
 </script>
 
 {#key entry}
-  {#if entry}
-    {#await entry.load()}
-      <p class="muted" aria-busy="true">Fetching the puzzle…</p>
-    {:then { default: puzzle }}
-      <Boundary what="this puzzle">
-        <PuzzleRound {name} {puzzle} onsolved={markSolved} />
-      </Boundary>
-    {:catch}
-      <p class="alarm">This puzzle couldn’t be fetched. Reload this page when the server is back.</p>
-    {/await}
-  {:else}
-    <p class="alarm">There is no puzzle with this name. Reload this page: the puzzle may be newer than it.</p>
-  {/if}
+  {#await entry.load()}
+    <p class="muted" aria-busy="true">Fetching the puzzle…</p>
+  {:then { default: puzzle }}
+    <Boundary what="this puzzle">
+      <PuzzleRound {name} {puzzle} onsolved={markSolved} />
+    </Boundary>
+  {:catch}
+    <p class="alarm">This puzzle couldn’t be fetched. Reload this page when the server is back.</p>
+  {/await}
 {/key}
