@@ -57,7 +57,6 @@ interface ReportingNode {
   newestTick: Tick;
   /** When its newest event so far happened, by this machine's clock. */
   newestAt: Milliseconds;
-  unreadableBatchCount: number;
   /** The next batch continues from its vector clock. */
   lastEvent?: TraceEvent | undefined;
 }
@@ -109,10 +108,7 @@ export class EventCollector {
   receiveBatch(node: NodeId, bytes: Uint8Array): void {
     const reporter = this.#reporterOf(node);
     const batch = decodeEventBatch(bytes, node, reporter.lastEvent);
-    if (batch === undefined) {
-      reporter.unreadableBatchCount += 1;
-      return;
-    }
+    if (batch === undefined) return;
     // The node has sampled one in 2^`level` messages. `leftOut` counts the rest, and `lost` the events it had to drop.
     const { sentAt, level, lost, leftOut, events } = batch;
     const { clock, rateLimit } = reporter;
@@ -183,10 +179,6 @@ export class EventCollector {
     });
   }
 
-  unreadableBatchCount(node: NodeId): number {
-    return this.#reporters.get(node)?.unreadableBatchCount ?? 0;
-  }
-
   #addIfNew(event: TraceEvent): void {
     if (!this.traceIndex.add(event)) return;
     this.recentEvents.record(event);
@@ -211,7 +203,7 @@ export class EventCollector {
     if (!reporter) {
       if (this.#reporters.size >= MAX_REPORTING_NODES) this.#reporters.delete(this.#reporters.keys().next().value!);
       const rateLimit = new TokenBucket(this.#ratePerNode, this.#options.trueTime());
-      reporter = { clock: new ObservedClock(), rateLimit, newestTick: 0, newestAt: -Infinity, unreadableBatchCount: 0 };
+      reporter = { clock: new ObservedClock(), rateLimit, newestTick: 0, newestAt: -Infinity };
       this.#reporters.set(node, reporter);
     }
     return reporter;

@@ -231,11 +231,11 @@ test('what the recorder lost while the way was busy is said', () => {
   expect(accountOf(a)).toMatchObject({ told: 100, lost: 150 });
 });
 
-test('garbage is counted and changes nothing, nor does an event that comes again', () => {
+test('garbage changes nothing, nor does an event that comes again', () => {
   const a = new Tab(0);
   link(a);
   watching.receiveBatch(a.node, Uint8Array.of(1, 2, 3));
-  expect([watching.unreadableBatchCount(a.node), watching.traceIndex.size]).toEqual([1, 0]);
+  expect(watching.traceIndex.size).toBe(0);
   a.sends(TEACHER, 3);
   settle();
   a.telemetry.subscribe(TEACHER, { type: 'watch', eventsPerSecond: 100, after: 1 });
