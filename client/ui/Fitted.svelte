@@ -3,17 +3,14 @@
   import { fitFontSize } from './dom/fit-font-size.ts';
 
   /** Text as large as fits its box, because nobody scrolls a projector. Give sizes inside it in `em`. */
-  interface Props {
-    maxFontPx: number;
-    children: Snippet;
-  }
-  const { maxFontPx, children }: Props = $props();
+  const { children }: { children: Snippet } = $props();
 
   /** That is 24 pixels on a 1080p projector, where the page is zoomed by 1.5. */
   const MIN_PX = 16;
+  const MAX_PX = 27;
 </script>
 
-<div class="place" {@attach fitFontSize(MIN_PX, maxFontPx)}>
+<div class="place" {@attach fitFontSize(MIN_PX, MAX_PX)}>
   <div>{@render children()}</div>
 </div>
 

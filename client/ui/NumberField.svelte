@@ -6,13 +6,13 @@
   interface Props {
     field: NumberFieldSpec<Name>;
     value: number | undefined;
-    disabled?: boolean;
+    disabled: boolean;
     /** Called when a value is typed or the slider is released. Undefined clears the value. */
     onset: (value: number | undefined) => void;
     /** Replaces the label, for example with a button that uses the number. */
     children?: Snippet;
   }
-  const { field, value, disabled = false, onset, children }: Props = $props();
+  const { field, value, disabled, onset, children }: Props = $props();
   const id = $props.id();
   /** `field.scale` is the size of the displayed unit, such as 1,000 to show milliseconds as seconds. */
   const inDisplayUnit = (amount: number): string => String(Number((amount / field.scale).toFixed(3)));

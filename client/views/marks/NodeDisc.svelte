@@ -9,9 +9,9 @@
     look: NodeLook;
     face?: Face | undefined;
     /** In pixels. */
-    size?: number;
+    size: number;
   }
-  const { look, face, size = 20 }: Props = $props();
+  const { look, face, size }: Props = $props();
   const half = $derived(size / 2);
   /** Leaves a margin for the disc's outline. */
   const radius = $derived(half - Math.max(2, size * 0.06));

@@ -25,7 +25,7 @@ export const centreOf = ({ left, top, right, bottom }: Box): Point => ({
 export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
 /** The line between two discs, from edge to edge, leaving `gap` pixels at each end. */
-export function lineBetween(a: Disc, b: Disc, gap = 0): readonly [Point, Point] {
+export function lineBetween(a: Disc, b: Disc, gap: number): readonly [Point, Point] {
   const length = distance(a, b) || 1;
   const pointAt = (distanceFromA: number): Point => ({
     x: a.x + ((b.x - a.x) * distanceFromA) / length,

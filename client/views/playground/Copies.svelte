@@ -20,7 +20,7 @@
     /** Opens the example with this name. Without it, the next example isn't offered. */
     onnext?: (example: string) => void;
     /** More buttons, at the end of the last row. */
-    children?: Snippet;
+    children: Snippet;
   }
   const { playground, onnext, children }: Props = $props();
   // Elsewhere, the teacher can hide words that a student wrote. This switches that off: no student wrote these.
@@ -123,7 +123,7 @@
     {#if nextWriterName !== undefined}
       <Button look="plain" onclick={() => playground.addWriter(nextWriterName)}>Add a copy</Button>
     {/if}
-    {@render children?.()}
+    {@render children()}
   </div>
 </div>
 

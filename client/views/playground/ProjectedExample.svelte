@@ -13,10 +13,10 @@
     /** The example's name. */
     name: string;
     /** The copies are merged when this becomes true, as if somebody had pressed ‘Merge’. */
-    isMerged?: boolean;
+    isMerged: boolean;
   }
   const props: Props = $props();
-  const { name, isMerged = false } = $derived(props);
+  const { name, isMerged } = $derived(props);
   const playground = new Playground();
 
   $effect.pre(() => {

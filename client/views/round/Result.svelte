@@ -30,7 +30,7 @@
     boards?: Snippet<[team: number]> | undefined;
     /** Whether ‘What if …?’ is open, which replays the round with changed messages, in place of the slides. */
     isWhatIfOpen?: boolean;
-    children?: Snippet;
+    children: Snippet;
   }
   let {
     activity,
@@ -154,7 +154,7 @@
     {/if}
     {#if isLive && noWhatIfReason}<p class="small muted">{noWhatIfReason}</p>{/if}
   </footer>
-  {@render children?.()}
+  {@render children()}
 </article>
 
 <style>

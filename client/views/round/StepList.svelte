@@ -4,9 +4,9 @@
     steps: readonly string[];
     currentIndex: number;
     /** How much of the current step is done, from 0 to 1. Null if that's unknown. */
-    progress?: number | null;
+    progress: number | null;
   }
-  const { steps, currentIndex, progress = null }: Props = $props();
+  const { steps, currentIndex, progress }: Props = $props();
 </script>
 
 <ol class="muted">

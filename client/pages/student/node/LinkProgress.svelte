@@ -6,9 +6,9 @@
   interface Props {
     connectionStage: ConnectionStage;
     /** Whether the link has a problem that keeps it at this stage. */
-    stuck?: boolean;
+    stuck: boolean;
   }
-  const { connectionStage, stuck = false }: Props = $props();
+  const { connectionStage, stuck }: Props = $props();
   const currentIndex = $derived(CONNECTION_STAGES_DRAWN.findIndex((stage) => stage === connectionStage));
 </script>
 

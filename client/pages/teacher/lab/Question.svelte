@@ -20,7 +20,7 @@
 </script>
 
 <section class="slide" aria-labelledby="question">
-  <Fitted maxFontPx={27}>
+  <Fitted>
     {#if activity.variant}<p><b>Variant: {activity.variant}</b></p>{/if}
     <p>{activity.setup}</p>
     <h2 id="question">{activity.question}</h2>

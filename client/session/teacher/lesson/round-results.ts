@@ -51,7 +51,7 @@ export async function conclude(room: TaughtRoom, watch: LabWatch, roundNumber: n
   if (openLab === null || activity?.number !== roundNumber) return null;
   const { lab } = openLab;
   // Without the server, the simulator may not load. The slides then lack its worlds.
-  const simulator = await orNull(room, SIMULATOR_TIMEOUT_MS, loadImagine());
+  const simulator = await orNull(room, loadImagine());
   const { outcome, typicalGroups } = await endRound({
     lab,
     activity: withResult(activity),
@@ -85,9 +85,9 @@ export async function recordingOf(
 }
 
 /** Null if the work fails or takes too long, as it may without the server. */
-function orNull<Value>(room: TaughtRoom, timeoutMs: Milliseconds, work: Promise<Value>): Promise<Value | null> {
+function orNull<Value>(room: TaughtRoom, work: Promise<Value>): Promise<Value | null> {
   const { timers } = room.observer.roomConnection;
-  const timeout = new Promise<null>((resolve) => timers.after(timeoutMs, () => resolve(null)));
+  const timeout = new Promise<null>((resolve) => timers.after(SIMULATOR_TIMEOUT_MS, () => resolve(null)));
   return Promise.race([work.catch(() => null), timeout]);
 }
 

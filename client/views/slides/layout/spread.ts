@@ -52,7 +52,7 @@ function drawTree(
     });
   });
 
-  const drawArrow = (from: Point | undefined, to: Point, bend = 0, isDashed = false) => {
+  const drawArrow = (from: Point | undefined, to: Point, bend: number, isDashed = false) => {
     if (!from) return;
     const isClear = (point: Point) => Math.min(distance(point, from), distance(point, to)) > radius + 2;
     const track = trackBetween(from, to, bend).filter(isClear);
