@@ -74,7 +74,7 @@
       </section>
     {/key}
     {#if prompter?.upcomingTitle}
-      <p class="upcoming"><span class="muted">Later in the plan:</span> {prompter.upcomingTitle}</p>
+      <p><span class="muted">Later in the plan:</span> {prompter.upcomingTitle}</p>
     {/if}
     <LessonStatus {contact} {prompter} />
     <button type="button" class="back" disabled={!isConnected || !controls?.back} onclick={() => session.press('back')}>

@@ -69,7 +69,7 @@
 <div class="page">
   {#if header}{@render header()}{:else}
     <PageHeader {code} subtitle={snapshot.room?.name ?? ''} onhelp={() => (pageState.helpOpen = true)} />
-    <div class="notices">
+    <div>
       <Boundary what="the notices">
         <RoomNotices {snapshot} links={snapshot.peers} {linksMissing} />
         <DeviceNotices {reachesNobody} />

@@ -244,7 +244,7 @@
           </span>{/if}
       </PageHeader>
     </div>
-    <div class="notices">
+    <div>
       <Boundary what="the notices">
         <RoomNotices {snapshot} links={snapshot.links} {linksMissing} isTeacher />
         <LeadNotice place="notices" {snapshot} {actions} />

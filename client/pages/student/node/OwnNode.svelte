@@ -30,7 +30,7 @@
 <section aria-label="My node">
   <div class="me">
     <NodeDisc look={snapshot.self.state} face={snapshot.self.face} size={76} />
-    <div class="who">
+    <div>
       <h2>
         <EditableText
           value={snapshot.self.name}

@@ -19,7 +19,7 @@
 
 <button type="button" role="switch" aria-checked={plugged} aria-label="Plugged in" aria-disabled={isHeld} {onclick}>
   <svg width="84" height="36" viewBox="0 0 84 36" aria-hidden="true">
-    <path class="cable" d={plugged ? 'M2 18h20' : 'M2 26c6 0 5-8 10-8'} />
+    <path d={plugged ? 'M2 18h20' : 'M2 26c6 0 5-8 10-8'} />
     <g class={['plug', { pulled: !plugged }]}>
       <path d="M22 8v20h9a10 10 0 0 0 0-20z" />
       <path d="M41 13h9M41 23h9" />
