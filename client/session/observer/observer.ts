@@ -4,6 +4,7 @@ import type { RoomState, StudentRoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';
 import type { DeviceReport, LinkReport } from '#src/node/wire/link-messages.ts';
+import { messageOf } from '../../platform/error-message.ts';
 import { pageNetwork } from '../../platform/in-page/this-page.ts';
 import { openRecordingStore } from '../../platform/storage/recording-store.ts';
 import { fileName, saveFile } from '../../platform/save-file.ts';
@@ -270,7 +271,7 @@ export class Observer<State extends StudentRoomState = RoomState> {
       saveFile(file, fileName(room, new Date(trueTime()), 'ndjson'));
       return null;
     } catch (error) {
-      return error instanceof Error ? error.message : String(error);
+      return messageOf(error);
     }
   }
 

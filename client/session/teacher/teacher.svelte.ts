@@ -17,6 +17,7 @@ import { remoteKeyOf } from '#src/room/remote.ts';
 import type { TaughtLesson } from './lesson/taught-lesson.ts';
 import { openTeacherConsole } from './console-teacher.ts';
 import type { Observer } from '../observer/observer.ts';
+import { messageOf } from '../../platform/error-message.ts';
 import { NO_LEAD } from './room-commands.ts';
 import { TaughtRoom } from './taught-room.ts';
 import { fieldReport } from './field-report.ts';
@@ -27,8 +28,6 @@ import { relayPlaceOf } from '../connection/relay-place.ts';
 import { type ClassSnapshot, classSnapshotOf } from '../observer/class-view.svelte.ts';
 import type { RecordingView } from '../observer/recording.ts';
 import { NO_SCREEN, type TeacherActions, type TeacherSnapshot } from './teacher-snapshot.ts';
-
-const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
 const NO_RECORDING: RecordingView = { events: 0, bytes: 0, since: null, dropped: 0, problem: null };
 

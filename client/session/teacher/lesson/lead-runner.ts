@@ -2,6 +2,7 @@ import { CATALOGUE } from '#src/course/catalogue.ts';
 import { update } from '#src/lesson/lead/lead.ts';
 import { type LeadEffect, type LeadEvent, type LeadState, newLead, openClassLabOf } from '#src/lesson/lead/state.ts';
 import { classLabOf, teamLabOf } from '#src/room/lesson.ts';
+import { messageOf } from '../../../platform/error-message.ts';
 import { randomHex } from '../../../platform/random.ts';
 import { retryDownload, URGENT_DOWNLOAD_RETRY_MS } from '../../loading/retry-download.ts';
 import type { SimulatedSettings } from '../../simulated/settings.ts';
@@ -150,5 +151,3 @@ export class LeadRunner {
     this.dispatch({ type: 'refresh' });
   }
 }
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
