@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import type { Edit } from '#src/protocols/merge/edit.ts';
-import type { CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
 import { MAX_LETTERS, type ReplayOutcome } from '#src/workshop/projects/build-crdt/replay.ts';
 import { CRDT_VERDICTS } from '#src/workshop/projects/build-crdt/result.ts';
 import type { CheckedStep } from '#src/workshop/projects/build-crdt/search.ts';
@@ -68,15 +67,14 @@ export const crdtReportSchema = v.union([
   v.object({ isOver: v.literal(true) }),
 ]);
 
-/** Replays a class's edits of one field, such as the live class's text, through that type of the student's code. */
+/** Replays the edits of the live class's text through the student's `text`. */
 export interface ReplayCrdtRequest {
   readonly kind: 'replay crdt';
   readonly code: string;
-  readonly type: CrdtType;
   readonly edits: readonly Edit[];
 }
 
-/** The outcome is null if the file doesn't export that type. A `problem` has stopped the code. */
+/** The outcome is null if the file exports no `text`. A `problem` has stopped the code. */
 export type ReplayResult = { readonly outcome: ReplayOutcome | null } | { readonly problem: CodeProblem };
 
 /** A long replay says once a second that it's still busy. */

@@ -1,7 +1,6 @@
 import { callCrdt, exportedCrdt, type CrdtExports, type CrdtMethod } from '#src/workshop/student-code/crdt/calls.ts';
 import type { CrdtCaller } from '#src/workshop/projects/build-crdt/checked-crdt.ts';
-import type { Crdt, CrdtAction, CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
-import { replayField } from '#src/workshop/projects/build-crdt/replay.ts';
+import { replayText, type TextCrdt } from '#src/workshop/projects/build-crdt/replay.ts';
 import { type CheckOptions, checkSteps } from '#src/workshop/projects/build-crdt/search.ts';
 import { CRDT_STEPS } from '#src/workshop/projects/build-crdt/steps.ts';
 import { compileCrdt, problemOf } from '../compile.ts';
@@ -38,7 +37,7 @@ export async function tryCrdt({ code }: TryCrdtRequest, report: (report: CrdtRep
   }
 }
 
-export function replayCrdt({ code, type, edits }: ReplayCrdtRequest, report: (report: ReplayReport) => void): void {
+export function replayCrdt({ code, edits }: ReplayCrdtRequest, report: (report: ReplayReport) => void): void {
   let reportedAt = performance.now();
   const beforeCall = () => {
     // Each call gets a fresh budget against endless loops, because the board may have any number of edits to replay.
@@ -49,16 +48,14 @@ export function replayCrdt({ code, type, edits }: ReplayCrdtRequest, report: (re
   };
   try {
     const exports = compileCrdt(code)();
-    report({
-      outcome: exports[type] === undefined ? null : replayField(withBeforeCall(exports, type, beforeCall), type, edits),
-    });
+    report({ outcome: exports.text === undefined ? null : replayText(withBeforeCall(exports, beforeCall), edits) });
   } catch (error) {
     report({ problem: problemOf(error) });
   }
 }
 
-function withBeforeCall(exports: CrdtExports, type: CrdtType, beforeCall: () => void): Crdt<unknown, CrdtAction> {
-  const crdt = exportedCrdt(exports, type);
+function withBeforeCall(exports: CrdtExports, beforeCall: () => void): TextCrdt {
+  const crdt = exportedCrdt(exports, 'text');
   const wrap =
     (method: CrdtMethod) =>
     (...args: unknown[]): unknown => {

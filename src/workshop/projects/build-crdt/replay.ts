@@ -7,13 +7,13 @@ import {
 } from '../../../protocols/merge/edit.ts';
 import { checkedValue, checkedJson } from '../../student-code/crdt/calls.ts';
 import { Mistake } from '../../student-code/mistake.ts';
-import type { Crdt, CrdtAction, CrdtType, CrdtValue } from '../../student-code/crdt/contract.ts';
+import type { Crdt, TextAction } from '../../student-code/crdt/contract.ts';
 import type { CrdtOutcome } from './result.ts';
 
 /**
- * Replays the edits that a class has made to one field of its shared board (a text, counter, set or value of the
- * replicated document) through a student's state-based CRDT. Each edit says what its author had seen, so one program
- * can play all nodes: before each edit, its author merges the states that had reached it.
+ * Replays the edits that a class has made to its shared text through a student's state-based CRDT. Each edit says what
+ * its author had seen, so one program can play all nodes: before each edit, its author merges the states that had
+ * reached it.
  */
 
 export interface ReplayOutcome extends CrdtOutcome {
@@ -28,31 +28,30 @@ export interface ReplayOutcome extends CrdtOutcome {
 const FIRST_TAG = 0x4e00;
 export const MAX_LETTERS = 20_000;
 
-type AnyCrdt = Crdt<unknown, CrdtAction>;
+export type TextCrdt = Crdt<unknown, TextAction>;
 
-/** Replays one field's edits, which must be in causal order. Throws whatever the student's code throws. */
-export function replayField(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[]): ReplayOutcome {
+/** Replays one text's edits, which must be in causal order. Throws whatever the student's code throws. */
+export function replayText(crdt: TextCrdt, edits: readonly Edit[]): ReplayOutcome {
   const letterCount = edits.reduce((sum, { action }) => sum + (action.do === 'type' ? action.text.length : 0), 0);
   if (letterCount > MAX_LETTERS) throw new Mistake('This text is too long to send whole states around.');
-  const { value, converges } = replayOnce(crdt, type, edits, (letter) => letter);
-  if (type !== 'text') return { value, converges, letterIndexes: null };
+  const { value, converges } = replayOnce(crdt, edits, (letter) => letter);
   // A text doesn't say which edit typed which letter. So it's replayed once more, with a tag for each letter.
   let tagCount = 0;
-  const taggedOutcome = replayOnce(crdt, type, edits, () => String.fromCharCode(FIRST_TAG + tagCount++));
+  const taggedOutcome = replayOnce(crdt, edits, () => String.fromCharCode(FIRST_TAG + tagCount++));
   const indexesOf = (tags: string) => tags.split('').map((tag) => tag.charCodeAt(0) - FIRST_TAG);
   const erased = [...new Set(indexesOf(taggedOutcome.erased))];
-  return { value, converges, letterIndexes: { visible: indexesOf(String(taggedOutcome.value)), erased } };
+  return { value, converges, letterIndexes: { visible: indexesOf(taggedOutcome.value), erased } };
 }
 
 /** @param encodeLetter gives the character that is typed into the CRDT for each letter */
-function replayOnce(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[], encodeLetter: (letter: string) => string) {
+function replayOnce(crdt: TextCrdt, edits: readonly Edit[], encodeLetter: (letter: string) => string) {
   const { parents, heads } = historyOf(edits);
   // A long text has thousands of large states, so an edit's state is dropped once its last child is replayed.
   const lastChild = new Map(edits.flatMap((edit) => parents.get(edit)!.map((parent) => [parent, edit] as const)));
   /** For each edit, the JSON of its author's state right after it. */
   const states = new Map<Edit, string>();
   const stateAfter = (edit: Edit): unknown => JSON.parse(states.get(edit)!);
-  const valueOf = (state: unknown) => checkedValue(type, crdt.value(state));
+  const textOf = (state: unknown) => String(checkedValue('text', crdt.value(state)));
   const mergedInto = (state: unknown, otherParents: readonly Edit[]) =>
     otherParents.reduce((mine, other) => crdt.merge(mine, stateAfter(other)), state);
   let erasedLetters = '';
@@ -62,20 +61,20 @@ function replayOnce(crdt: AnyCrdt, type: CrdtType, edits: readonly Edit[], encod
     const otherParents = parents.get(edit)!.filter((parent) => parent !== previousEdit);
     let state = mergedInto(previousEdit ? stateAfter(previousEdit) : crdt.start(), otherParents);
     const { action: boardAction } = edit;
-    const shownValue = valueOf(state);
+    const shownText = textOf(state);
     if (boardAction.do === 'erase')
-      erasedLetters += String(shownValue).slice(boardAction.position, boardAction.position + boardAction.count);
+      erasedLetters += shownText.slice(boardAction.position, boardAction.position + boardAction.count);
     // The node's name has only letters and digits, because students' code may build ids from it with any separator.
     const me = `${edit.author.node}${edit.author.incarnation}`;
-    for (const action of actionsOf(boardAction, shownValue, encodeLetter)) state = crdt.edit(state, action, me);
+    for (const action of actionsOf(boardAction, shownText, encodeLetter)) state = crdt.edit(state, action, me);
     // Checking for plain JSON is slow, so it's only done for the very first state, and for each author's last one.
     const isChecked = edit === edits[0] || heads.includes(edit);
     states.set(edit, isChecked ? checkedJson('edit', state) : JSON.stringify(state));
     for (const parent of parents.get(edit)!)
       if (lastChild.get(parent) === edit && !heads.includes(parent)) states.delete(parent);
   }
-  const [value, otherValue] = [heads, heads.toReversed()].map((order) => valueOf(mergedInto(crdt.start(), order)));
-  return { value: value!, converges: JSON.stringify(value) === JSON.stringify(otherValue), erased: erasedLetters };
+  const [value, otherValue] = [heads, heads.toReversed()].map((order) => textOf(mergedInto(crdt.start(), order)));
+  return { value: value!, converges: value === otherValue, erased: erasedLetters };
 }
 
 /**
@@ -103,26 +102,18 @@ function historyOf(edits: readonly Edit[]) {
 
 /**
  * Turns an edit of the board into actions of the student's CRDT. As on the board, a position past the end means the
- * end, and removing what isn't there does nothing.
+ * end, and erasing what isn't there does nothing.
  */
-function actionsOf(action: BoardAction, shownValue: CrdtValue, encodeLetter: (letter: string) => string): CrdtAction[] {
+function actionsOf(action: BoardAction, shownText: string, encodeLetter: (letter: string) => string): TextAction[] {
   switch (action.do) {
-    case 'increment':
-      return [{ by: action.by }];
-    case 'set':
-      return [{ value: String(action.value) }];
-    case 'add':
-      return [{ do: 'add', item: action.item }];
-    case 'remove':
-      return [shownValue].flat().includes(action.item) ? [{ do: 'remove', item: action.item }] : [];
     case 'type': {
-      const startPosition = Math.min(action.position, String(shownValue).length);
+      const startPosition = Math.min(action.position, shownText.length);
       return action.text
         .split('')
         .map((letter, nth) => ({ do: 'type', at: startPosition + nth, letter: encodeLetter(letter) }));
     }
     case 'erase': {
-      const length = Math.min(action.count, String(shownValue).length - action.position);
+      const length = Math.min(action.count, shownText.length - action.position);
       return Array.from({ length }, () => ({ do: 'erase', at: action.position }));
     }
     default:

@@ -104,7 +104,7 @@ export class ShownCrdt {
   }
 
   async #replay(edits: readonly Edit[]): Promise<void> {
-    const request = { kind: 'replay crdt', code: this.#code, type: 'text', edits } satisfies ReplayCrdtRequest;
+    const request = { kind: 'replay crdt', code: this.#code, edits } satisfies ReplayCrdtRequest;
     const sandbox = (this.#sandbox ??= new Sandbox());
     let busyReportCount = 0;
     // The callback returns true once it expects no more reports.

@@ -5,21 +5,24 @@ import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
 import { type BoardAction, type Edit, replicaKeyOf, fieldKindOf, type ReplicaKey } from '#src/protocols/merge/edit.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
 import { editsOfCase, writerId } from '#src/protocols/merge/comparison/merge-case.ts';
-import type { CrdtType } from '#src/workshop/student-code/crdt/contract.ts';
+import type { CrdtType, CrdtValue } from '#src/workshop/student-code/crdt/contract.ts';
 import { FIELD_KIND_BY_TYPE, crdtResultOf } from '#src/workshop/projects/build-crdt/result.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import * as v from 'valibot';
 import { ALL_FIVE_STEPS, FOUR_STEPS, WRONG } from '../../../../support/student-code/crdts.ts';
 import { erase, type } from '../../../../support/merge/actions.ts';
 
-function replayed(code: string, type: CrdtType, all: readonly Edit[]) {
-  const edits = all.filter(({ action }) => fieldKindOf(action) === FIELD_KIND_BY_TYPE[type]);
+const editsOfType = (type: CrdtType, all: readonly Edit[]) =>
+  all.filter(({ action }) => fieldKindOf(action) === FIELD_KIND_BY_TYPE[type]);
+
+function replayed(code: string, all: readonly Edit[]) {
+  const edits = editsOfType('text', all);
   const reports: ReplayReport[] = [];
-  replayCrdt({ kind: 'replay crdt', code, type, edits }, (report) => reports.push(report));
+  replayCrdt({ kind: 'replay crdt', code, edits }, (report) => reports.push(report));
   const report = reports.at(-1);
   if (!v.is(replayReportSchema, report) || !('outcome' in report) || !report.outcome)
     throw new Error(JSON.stringify(report));
-  return { ...report.outcome, ...crdtResultOf(type, edits, report.outcome) };
+  return { ...report.outcome, ...crdtResultOf('text', edits, report.outcome) };
 }
 
 /** Five nodes edit all four fields, and now and then one gets all that another has. */
@@ -53,19 +56,28 @@ function randomClass(seed: number, hasNoDelay = false): Edit[] {
   });
 }
 
-describe('a class’s edits, played through a student’s code', () => {
-  test.each([1, 2])('right code shows what our own CRDTs show, with seed %i', (seed) => {
+test.each([1, 2])(
+  'what our own counter and set show counts as kept, and another total as wrong, with seed %i',
+  (seed) => {
     const edits = randomClass(seed);
     const ours = replay(() => new CrdtEngine(), edits)
       .read()
       .engine.value();
+    const verdictOn = (type: CrdtType, value: CrdtValue) =>
+      crdtResultOf(type, editsOfType(type, edits), { value, letterIndexes: null }).verdict;
+    const total = ours.counter.get('field')!;
+    expect(verdictOn('counter', total)).toBe('kept');
+    expect(verdictOn('counter', total + 1)).toBe('wrong');
+    expect(verdictOn('set', ours.set.get('field')!)).toBe('kept');
+  },
+);
+
+describe('a class’s edits, played through a student’s code', () => {
+  test.each([1, 2])('right code converges and keeps every letter, with seed %i', (seed) => {
+    const edits = randomClass(seed);
     for (const code of [ALL_FIVE_STEPS, FOUR_STEPS]) {
-      const common = { verdict: 'kept', converges: true };
-      expect(replayed(code, 'counter', edits)).toMatchObject({ ...common, value: ours.counter.get('field') });
-      expect(replayed(code, 'set', edits)).toMatchObject({ ...common, value: ours.set.get('field') });
-      expect([ours.value.get('field')].flat()).toContain(replayed(code, 'register', edits).value);
       // Concurrent words may stand in another order, and then later edits hit other letters.
-      expect(replayed(code, 'text', edits)).toMatchObject({
+      expect(replayed(code, edits)).toMatchObject({
         converges: true,
         verdict: expect.stringMatching(/kept|interleaved/),
       });
@@ -77,7 +89,7 @@ describe('a class’s edits, played through a student’s code', () => {
     const ours = replay(() => new CrdtEngine(), edits)
       .read()
       .engine.value();
-    expect(replayed(FOUR_STEPS, 'text', edits)).toMatchObject({ value: ours.text.get('field'), verdict: 'kept' });
+    expect(replayed(FOUR_STEPS, edits)).toMatchObject({ value: ours.text.get('field'), verdict: 'kept' });
   });
 
   test('each letter has its author, even among equal letters', () => {
@@ -85,7 +97,7 @@ describe('a class’s edits, played through a student’s code', () => {
       before: [type(0, 'Say Helo')],
       apart: { Dove: [type(7, 'l'), erase(0, 4)], Swift: [type(7, 'l')] },
     });
-    const { value, parts } = replayed(ALL_FIVE_STEPS, 'text', edits);
+    const { value, parts } = replayed(ALL_FIVE_STEPS, edits);
     expect(value).toBe('Helllo');
     expect(parts).toMatchObject([
       { text: 'Hel' },
@@ -98,25 +110,23 @@ describe('a class’s edits, played through a student’s code', () => {
   test('RGA mixes words that are typed backwards, and Fugue doesn’t', () => {
     const backwards = (word: string) => [...word].toReversed().map((letter) => type(0, letter));
     const edits = editsOfCase({ before: [], apart: { Dove: backwards('cat'), Swift: backwards('dog') } });
-    expect(replayed(FOUR_STEPS, 'text', edits)).toMatchObject({ value: 'dcoagt', verdict: 'interleaved' });
-    expect(replayed(ALL_FIVE_STEPS, 'text', edits)).toMatchObject({ value: 'catdog', verdict: 'kept' });
+    expect(replayed(FOUR_STEPS, edits)).toMatchObject({ value: 'dcoagt', verdict: 'interleaved' });
+    expect(replayed(ALL_FIVE_STEPS, edits)).toMatchObject({ value: 'catdog', verdict: 'kept' });
   });
 
-  test('wrong code shows what it lost, what it miscounted, and that its nodes disagree', () => {
+  test('wrong code shows what it lost, what it brought back, and that its nodes disagree', () => {
     const edits = editsOfCase({
       before: [type(0, 'The ')],
       apart: { Dove: [type(4, 'cat')], Swift: [erase(3, 1)] },
     });
-    expect(replayed(WRONG['text: no tombstones']!.code, 'text', edits)).toMatchObject({
+    expect(replayed(WRONG['text: no tombstones']!.code, edits)).toMatchObject({
       verdict: 'lost',
       parts: [{ text: 'The' }, { text: 'cat', mark: 'lost' }],
       authors: [writerId(0)],
     });
-    expect(replayed(WRONG['text: erasures aren’t merged']!.code, 'text', edits).verdict).toBe('resurrected');
-    expect(replayed(WRONG['counter: adds the totals']!.code, 'counter', randomClass(1)).verdict).toBe('wrong');
-    const write = (value: string): BoardAction[] => [{ do: 'set', key: 'captain', value }];
-    const tie = editsOfCase({ before: [], apart: { Dove: write('Ada'), Swift: write('Bo') } });
-    expect(replayed(WRONG['register: mine wins a tie']!.code, 'register', tie).converges).toBe(false);
+    expect(replayed(WRONG['text: erasures aren’t merged']!.code, edits).verdict).toBe('resurrected');
+    const tie = editsOfCase({ before: [], apart: { Dove: [type(0, 'a')], Swift: [type(0, 'b')] } });
+    expect(replayed(WRONG['text: siblings in the order of arrival']!.code, tie).converges).toBe(false);
   });
 
   test('a forged trace can’t excuse letters that nobody has erased', () => {
