@@ -90,7 +90,7 @@ export interface TryStepsOptions extends Omit<RaftSearchOptions, 'step' | 'seeds
   /** How many runs to play for each step. */
   readonly runs: number;
   /** The run that failed in the student's previous attempt. It's played first. */
-  readonly lastFailure?: { readonly step: number; readonly seed: number } | null;
+  readonly lastFailure: { readonly step: number; readonly seed: number } | null;
 }
 
 /** How a step went in `runs` runs. `finding` is null if they all passed. */
@@ -101,7 +101,7 @@ export interface StepTrial {
 }
 
 /** Yields each step's result, and stops at the first step that fails. Later steps would only find the same bug. */
-export function* trySteps({ steps, runs, lastFailure = null, ...search }: TryStepsOptions): Generator<StepTrial> {
+export function* trySteps({ steps, runs, lastFailure, ...search }: TryStepsOptions): Generator<StepTrial> {
   let playedCount = 0;
   const tryStep = (step: number, seeds: Iterable<number>): StepTrial => {
     playedCount = 0;
