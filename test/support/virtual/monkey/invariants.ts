@@ -5,12 +5,18 @@ import { votedOf, liveOf, classLabOf, teamLabOf } from '#src/room/lesson.ts';
 import { partitionsOf } from '#src/room/live/seating.ts';
 import type { RoomState, StudentRoomState } from '#src/room/room-state.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import type { Milliseconds } from '#src/node/vocabulary.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { Page } from '../browser.ts';
 import type { StudentPage } from '../pages/student.ts';
 import type { Student, TeacherWindow, VirtualClass } from '../virtual-class.ts';
 import type { ReportedError } from '../world.ts';
 import { sideOf } from '#src/lesson/lab-kit/class-play.ts';
 import { classWallOf } from '#src/room/class-faults.ts';
+import { hasFixedSize } from '#src/lesson/lab-kit/group-size.ts';
+import { isSameQuestion } from '#src/lesson/lab-kit/round.ts';
+import { MAX_ABSENCE_MS, MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
+import { CHECK_EVERY_MS, SILENT_AFTER_CHECKS } from '#src/lesson/observer/sleepers.ts';
+import { SIMULATED_LABS } from '../../simulated/lab-variants.ts';
 
 /** What must hold in a class, whatever anybody does. Each check returns what is wrong, or nothing. */
 
@@ -22,10 +28,17 @@ export type Always =
   | 'while pages say ‘split’, nothing crosses'
   | 'a round has one result'
   | 'no navigation loses a result or a vote'
-  | 'at most one page leads';
+  | 'at most one page leads'
+  | 'no absent student gets a role'
+  | 'groups have the size that the question names'
+  | 'no round waits long for an absent player'
+  | 'a page gives each order once';
 
 /** News from the server or the leading page has reached every page that is awake and connected by then. */
 const NEWS_MS: Milliseconds = 2_000;
+
+/** The leading page has noticed by then that a phone has fallen silent. */
+const NOTICED_MS: Milliseconds = SILENT_AFTER_CHECKS * CHECK_EVERY_MS + NEWS_MS;
 
 /** These hold although one student is hostile. `hostile/` checks them. */
 type UnderAttack =
@@ -62,6 +75,12 @@ export class Checker {
   /** A class that has ended leaves nothing to look back at. */
   #hasClassEnded = false;
   readonly #unreachableAt = new Map<Student, Milliseconds>();
+  /** The page that leads, and since when it has done so without a break. */
+  #lead: { readonly page: Page; readonly since: Milliseconds; seenAt: Milliseconds } | null = null;
+  /** The latest round that a leading page has played, and when it began. */
+  #round = { number: 0, since: 0 };
+  /** When each student's page was last open and awake. */
+  readonly #awakeAt = new Map<NodeId, Milliseconds>();
 
   constructor(room: VirtualClass, tell: (line: string) => void) {
     this.#room = room;
@@ -98,6 +117,22 @@ export class Checker {
     Object.assign(node.recorder, { record: check });
   }
 
+  /** A new leading page can't know which orders the one before it has sent. And only a decision is safe to repeat. */
+  followOrdersOf({ node }: StudentPage): void {
+    const { teacherOrders } = node;
+    const carryOut = teacherOrders.carryOut.bind(teacherOrders);
+    const given = new Set<string>();
+    teacherOrders.carryOut = (order) => {
+      const lab = teamLabOf(node.roomConnection.roomState.lesson);
+      const what = `${JSON.stringify(order)} in round ${lab?.number}`;
+      const hasOneLead = this.#lead !== null && this.#lead.since <= this.#round.since;
+      if (lab && order.do !== 'decide' && hasOneLead && given.has(what))
+        this.fail('a page gives each order once', what);
+      given.add(what);
+      return carryOut(order);
+    };
+  }
+
   look(): void {
     const { world, server, teacher } = this.#room;
     const [first] = world.errors;
@@ -127,6 +162,46 @@ export class Checker {
     const isStored = shows?.roomState.version === server.roomState.version;
     if (isStored && shows.activity?.phase === 'result' && shows.activity.name !== OWN_QUESTION)
       this.shownResults.set(shows.activity.round, shows.activity.result!);
+    this.#lookAtRound();
+  }
+
+  #lookAtRound(): void {
+    const { world, server } = this.#room;
+    const { now } = world;
+    for (const { id, isHidden } of openPhones(this.#room).filter(({ shows }) => shows.phase.status === 'inside'))
+      if (!isHidden) this.#awakeAt.set(id, now);
+    const leader = openWindows(this.#room).find(
+      ({ id, shows }) => shows.leadPlace === 'here' && id === server.roomState.lead,
+    );
+    if (!leader || leader.controls?.waitsFor === 'the class') return;
+    // Nobody looks while the laptop sleeps.
+    if (this.#lead?.page !== leader.page || now - this.#lead.seenAt > NEWS_MS)
+      this.#lead = { page: leader.page, since: now, seenAt: now };
+    this.#lead.seenAt = now;
+
+    const { roomState, activity, nodes } = leader.shows;
+    const round = teamLabOf(roomState.lesson);
+    if (round?.phase !== 'play') return;
+    const absentMs = (id: NodeId, since: Milliseconds) =>
+      this.#awakeAt.has(id) ? now - Math.max(this.#awakeAt.get(id)!, this.#lead!.since, since) : 0;
+    if (round.number !== this.#round.number) {
+      this.#round = { number: round.number, since: now };
+      const absent = round.groups.flat().find((id) => absentMs(id, 0) > NOTICED_MS);
+      if (absent) this.fail('no absent student gets a role', `${absent} in ${round.lab}`);
+      const lab = SIMULATED_LABS.find(({ name }) => name === round.lab)!;
+      const odd = round.groups.find(({ length }) => !isSameQuestion(lab, round.settings, length, round.size));
+      if (odd && !hasFixedSize(lab))
+        this.fail('groups have the size that the question names', `${odd.length} of ${round.size} in ${round.lab}`);
+    }
+
+    if (!activity || roomState.lesson.back > 0 || leader.controls?.waitsFor !== null || leader.controls.hasClassEnded)
+      return;
+    for (const { id } of activity.groups.filter((_, index) => !activity.cards[index]?.isDone).flat()) {
+      // A page without a link to a phone can't tell whether that sleeps or is about to link.
+      const isAsleep = nodes.some((node) => node.id === id && node.state === 'asleep');
+      if (absentMs(id, this.#round.since) > (isAsleep ? MAX_ABSENCE_MS : MAX_ARRIVING_MS) + NOTICED_MS)
+        this.fail('no round waits long for an absent player', `${id} in ${round.lab}`);
+    }
   }
 
   #compare(before: RoomState, now: RoomState): void {

@@ -255,7 +255,10 @@ class Monkey {
 
   #scan(): Student {
     const student = this.#room.scan();
-    student.onLoad = (content) => this.#checker.followMessagesOf(student, content);
+    student.onLoad = (content) => {
+      this.#checker.followMessagesOf(student, content);
+      this.#checker.followOrdersOf(content);
+    };
     return student;
   }
 
