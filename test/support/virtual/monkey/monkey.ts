@@ -290,10 +290,10 @@ class Monkey {
     if ((await teacher.offers()).guard === 'twice') return;
     const before = positionOf(teacher);
     this.#tell(await this.#press(teacher, 'PageDown'));
-    // If a class has shrunk, ‘Play’ asks its question again. That moves it, too.
+    // If a class has shrunk, ‘Play’ asks its question again. That moves it, too. Saving the lesson doesn't.
     await this.#expect(
       'Next goes on',
-      () => positionOf(teacher) === before && `${teacher.controls?.problem}`,
+      () => positionOf(teacher) === before && !teacher.controls?.isSaved && `${teacher.controls?.problem}`,
       EVENTUALLY_MS,
     );
   }
