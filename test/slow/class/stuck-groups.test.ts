@@ -21,8 +21,8 @@ async function roundWithStuckGroups(stuckCount: number) {
   const { room, teacher, groups, players, activity, letPlay } = all;
   for (const [student] of groups.slice(0, stuckCount)) stopFollowing(student!);
   await letPlay(players);
-  await room.until('the second step', () => activity().step === 2 && teacher.nextMove?.kind === 'stop waiting');
-  await room.until('all moves', () => teacher.nextMove?.kind === 'leave behind');
+  await room.until('the second step', () => activity().step === 2 && teacher.nextButton?.kind === 'stop waiting');
+  await room.until('all moves', () => teacher.nextButton?.kind === 'leave behind');
   return all;
 }
 
@@ -100,6 +100,6 @@ test('a second press confirms the first, although the last student has moved in 
   }
   await room.until('all moves', () => teacher.shows.activity!.chooserIds.length === 0, CONFIRMATION_MS.max / 2);
   await room.pass(CONFIRMATION_MS.min);
-  expect(teacher.nextMove?.kind).toBe('stop waiting');
-  await room.until('another offer', () => teacher.nextMove?.kind === 'end early', CONFIRMATION_MS.max);
+  expect(teacher.nextButton?.kind).toBe('stop waiting');
+  await room.until('another offer', () => teacher.nextButton?.kind === 'end early', CONFIRMATION_MS.max);
 });
