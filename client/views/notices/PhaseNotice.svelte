@@ -28,7 +28,6 @@
 
 {#if phase.status === 'no-webrtc'}
   <FullPageNotice
-    data-testid="refusal-no-webrtc"
     title="This browser has no WebRTC"
     explanation="Nodes need it to talk to each other. {NO_WEBRTC_ADVICE}"
   />

@@ -100,6 +100,10 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
     await sees(projector, 'answered', 4, 4);
     await clickThrough(teacher, LAB.showAnswers, LAB.play);
     await says('0 of 2');
+    // The server lets students pull plugs in a class lab, so the teacher needs the switch.
+    await projector
+      .getByRole('switch', { name: TEACHER.mayUnplug, includeHidden: true })
+      .waitFor({ state: 'attached' });
   });
 
   step('a latecomer gets a side without bridging the wall, and their thing waits for Automerge', async () => {
