@@ -108,7 +108,9 @@ describeIn('with the server’s relay', noLan, (network) => {
     for (const student of students) {
       await knowsPaths(student);
       expect((await student.call('peers')).map(({ path }) => path)).toEqual(['relay', 'relay']);
-      await expect.poll(() => words(student.page, PATH_WORDS.relay.word).count()).toBe(2);
+      const marks = words(student.page, PATH_WORDS.relay.word);
+      await marks.nth(1).waitFor();
+      expect(await marks.count()).toBe(2);
       // A recording knows relayed links from these events.
       const recorded = (await student.call('trace')).filter(
         (event) => event.type === 'note' && event.kind === 'relayed',

@@ -49,9 +49,12 @@ describe(`${VOTERS} tabs that vote`, () => {
   test(
     'three die: the teacher has one of the others found a new configuration that has what was committed',
     async () => {
+      // The first write founds a configuration, maybe of only three. The others get that write with their first state,
+      // and record no commit of it.
+      expect(await put(students[0]!, 'colour', 'red')).toEqual({ ok: true });
+      await allRecord('members', (said) => String(said?.['voters']).split(' ').length === VOTERS);
       expect(await put(students[0]!, 'colour', 'green')).toEqual({ ok: true });
       const leader = await leaderAmong(students);
-      await allRecord('members', (said) => String(said?.['voters']).split(' ').length === VOTERS);
       const committed = Number((await lastAnnotation(students[ids.indexOf(leader)]!, 'committed'))!['index']);
       await allRecord('committed', (said) => Number(said?.['index']) >= committed);
 

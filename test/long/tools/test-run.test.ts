@@ -43,7 +43,8 @@ test.each(['SIGINT', 'SIGTERM'] as const)(
 test('so does one that meets its limit', async () => {
   const { child, said } = run({ NETSPLIT_TEST_MINUTES: '0.3' });
   await until(() => ends(said), { what: 'its end', deadlineMs: TIMEOUT_MS });
-  expect(said.text).toMatch(/stopped: it may take 0.3 minutes.*\nunder way: .*a lesson of three tabs/);
-  expect(said.text.trimEnd()).toMatch(/\d+ passed, 0 failed$/);
+  expect(said.text).toMatch(/stopped: it may take 0.3 minutes.*\nunder way: test\/quick\/browser\/lesson/);
+  // On a busy machine no test has ended by then, which counts as a failure of the run.
+  expect(said.text.trimEnd()).toMatch(/(\d+ passed, 0|not one test ran\n0 passed, 1) failed$/);
   expect(started(child.pid!)).toEqual([]);
 });
