@@ -10,8 +10,8 @@ const TIMEOUT_MS = 60_000;
 const MANY = 3;
 
 /** Starts a test run with real tabs, and collects what it prints. */
-function run(env: NodeJS.ProcessEnv = {}) {
-  const args = ['node_modules/vitest/vitest.mjs', 'run', 'test/quick/browser/lesson'];
+function run(env: NodeJS.ProcessEnv = {}, ...otherFiles: string[]) {
+  const args = ['node_modules/vitest/vitest.mjs', 'run', 'test/quick/browser/lesson', ...otherFiles];
   const child = spawn(process.execPath, args, { cwd: REPOSITORY, env: { ...process.env, ...env } });
   onTestFinished(() => void child.kill('SIGKILL'));
   const said = { text: '', code: null as number | null };
@@ -41,10 +41,10 @@ test.each(['SIGINT', 'SIGTERM'] as const)(
 );
 
 test('so does one that meets its limit', async () => {
-  const { child, said } = run({ NETSPLIT_TEST_MINUTES: '0.3' });
+  // A run in which no test has ended counts as failed, so a short file runs beside the tabs.
+  const { child, said } = run({ NETSPLIT_TEST_MINUTES: '0.3' }, 'test/quick/tools/sample');
   await until(() => ends(said), { what: 'its end', deadlineMs: TIMEOUT_MS });
-  expect(said.text).toMatch(/stopped: it may take 0.3 minutes.*\nunder way: test\/quick\/browser\/lesson/);
-  // On a busy machine no test has ended by then, which counts as a failure of the run.
-  expect(said.text.trimEnd()).toMatch(/(\d+ passed, 0|not one test ran\n0 passed, 1) failed$/);
+  expect(said.text).toMatch(/stopped: it may take 0.3 minutes.*\nunder way: .*a lesson with two tabs/);
+  expect(said.text.trimEnd()).toMatch(/\d+ passed, 0 failed$/);
   expect(started(child.pid!)).toEqual([]);
 });

@@ -1,6 +1,7 @@
 import { Point, sign } from '@noble/ed25519';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import sodium from 'libsodium-wrappers';
 import { expect, test, vi } from 'vitest';
 import { withLibsodium } from '#client/platform/wasm/fast-signatures.ts';
 import { nativeEd25519 } from '#signaling/native-ed25519.ts';
@@ -69,6 +70,11 @@ const ODD: readonly (readonly [kind: string, cases: readonly Case[], isValid: bo
 test.each(ODD)('nodes with and without WebAssembly agree on %s', (_, cases, isValid) => {
   for (const ed25519 of [portableEd25519, fast])
     expect(cases.filter(([key, signature]) => isSignedWith(key, TEXT, signature, ed25519) !== isValid)).toEqual([]);
+});
+
+test('libsodium alone would refuse some of them', () => {
+  for (const [, cases] of ODD.slice(0, 2))
+    expect(cases.some(([key, signature]) => !sodium.crypto_sign_verify_detached(signature, MESSAGE, key))).toBe(true);
 });
 
 test('all ways of signing give the same bytes, and a usual signature is checked in WebAssembly alone', async () => {

@@ -153,4 +153,10 @@ describe('bytes that nobody vouches for', () => {
     const events = [annotation({}, 1), { ...second, vector: { ...second.vector, ...entries } }];
     expect(decodeEventBatch(written(events), A)).toBeUndefined();
   });
+
+  test('a batch that was cut off is none', () => {
+    const good = written(EVENTS);
+    for (let length = 0; length < good.length; length++)
+      expect(decodeEventBatch(good.subarray(0, length), A)).toBeUndefined();
+  });
 });
