@@ -1,4 +1,4 @@
-import { collectDefaultMetrics, Counter, Gauge, Registry } from 'prom-client';
+import { collectDefaultMetrics, Counter, Gauge, Registry } from '@prometheus-io/client';
 import { REFUSALS, type RefusalCode } from '#src/node/wire/refusals.ts';
 import type { TurnRelay } from '../relay/relay.ts';
 import type { ServerCounters } from '../counters.ts';
