@@ -50,6 +50,16 @@ test('no group is left behind once the teacher has injected a fault', async () =
   expect(activity().gone).toEqual([]);
 });
 
+test('nor is one while a wall stands that the teacher has built before the round', async () => {
+  const { room, players, activity, letPlay } = await heldRound('who-knew-what', 9, ({ teacher, students }) =>
+    teacher.order(({ partition }) => partition([idsOf(students.slice(0, 1)), idsOf(students.slice(1))])),
+  );
+  stopFollowing(room.students[0]!);
+  await letPlay(players);
+  await room.pass(2 * LONG_MS);
+  expect(activity()).toMatchObject({ phase: 'play', isDisturbed: false, gone: [] });
+});
+
 test('the time for which the leading page has slept doesn’t count against a group', async () => {
   const { room, activity } = await roundWithStuckGroups(1);
   room.closeLaptop();

@@ -1,15 +1,20 @@
 import { teamLabOf } from '#src/room/lesson.ts';
 import { openClass } from './open-class.ts';
-import type { Student } from './virtual-class.ts';
+import type { Student, VirtualClass } from './virtual-class.ts';
 
-/** A virtual class whose round waits in its first step: no student taps until the test says so, and no choice runs out. */
-export async function heldRound(lab: string, size: number) {
+/**
+ * A virtual class whose round waits in its first step: no student taps until the test says so, and no choice runs out.
+ * @param beforePlay is called at the lab's question
+ */
+export async function heldRound(lab: string, size: number, beforePlay?: (room: VirtualClass) => Promise<unknown>) {
   const room = await openClass();
   const { teacher } = room;
   const students = await room.join(size, { playsAlong: false, frameMs: 1_000 });
   const activity = () => teamLabOf(room.server.roomState.lesson)!;
   await teacher.order(({ choose }) => choose({ choiceTime: 'unlimited' }));
-  await teacher.startLab(lab);
+  await teacher.order(({ open }) => open(lab));
+  await beforePlay?.(room);
+  await teacher.startRound();
   await room.until('the first step', () => activity().step === 1);
   await room.pass(1_000);
 

@@ -615,3 +615,21 @@ test.each([0, 1])('end %i replaces a link at once, although calls to sleepers ar
   await room.runFor(200);
   expect(room.heard[end]).toEqual([`up ${1 - end}`, `down ${1 - end} replaced`, `up ${1 - end}`]);
 });
+
+test('an unchanged report is sent once on each connection, because the other end may have lost it', async () => {
+  const room = new Room(2);
+  await room.runFor(LONG_MS);
+  const link = room.meshes[0]!.link(testNodeId(1))!;
+  const sent = vi.spyOn(link, 'sendManagement');
+  const reportTwice = () => {
+    sent.mockClear();
+    for (const _time of ['first', 'second']) link.sendIfChanged({ type: 'roster', members: [] });
+    return sent.mock.calls.length;
+  };
+  expect(reportTwice()).toBe(1);
+  for (const rules of [cut(0, 1), HEALED]) {
+    room.obey(rules);
+    await room.runFor(LONG_MS);
+  }
+  expect(reportTwice()).toBe(1);
+});

@@ -63,6 +63,13 @@ test('LIVE-3 sleepers and leavers never partition the class, and no bridge passe
   });
 });
 
+test('a bridge over a sleeper is slow if one of its wires is', () => {
+  // The second seat lies between the first and the fifth.
+  const seats = seatsOf(6, (seat) => ({ state: seat === 1 ? 'asleep' : 'awake' }));
+  const links = linksOf({ seats, cuts: [], slow: [[1, 4]], unplugged: [], otherCuts: [] });
+  expect(links.filter(({ isSlow }) => isSlow).map(({ route }) => route)).toContainEqual([0, 1, 4]);
+});
+
 test('newcomers don’t lead round a wall', () => {
   for (const firstCount of [4, 9, 12, 17, 28]) {
     let cuts = middleWall(firstCount);

@@ -38,6 +38,10 @@ describe('Build Raft', () => {
     },
   );
 
+  test('votes of an old term don’t make a majority', () => {
+    expect(brokenBy(withBug('votes of an old term count'), 4, 120)?.rule).toBe('a majority elects the leader');
+  });
+
   test('a vote that was forgotten in a crash is explained', () => {
     const found = brokenBy(withBug('a vote isn’t saved'), 4, 120);
     expect(found!.says).toMatchInlineSnapshot(
