@@ -44,14 +44,13 @@ jobs:
           sudo apt-get install --yes --no-install-recommends redis-server nginx
       - name: Install WebKit, and a display for it
         run: sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
-      - run: npm ci
-      - run: npm test
-      - run: npm run test:more
-      - name: Test the relay with coturn's client
+      - name: Install coturn, whose client tests the relay
         run: |
           sudo apt-get install --yes --no-install-recommends coturn
           sudo systemctl stop coturn
-          npm test -- test/quick/signaling/relay
+      - run: npm ci
+      - run: npm test
+      - run: npm run test:more
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
