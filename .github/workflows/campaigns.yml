@@ -1,4 +1,4 @@
-# Runs all three tiers of tests with every case and many more seeds, which takes too long for every change.
+# Runs every piece of the long tier, which takes too long for every change.
 name: Campaigns
 
 on:
@@ -10,13 +10,31 @@ permissions:
   contents: read
 
 jobs:
-  all:
+  list:
     runs-on: ubuntu-latest
-    timeout-minutes: 260
+    timeout-minutes: 10
+    outputs:
+      pieces: ${{ steps.list.outputs.pieces }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
+          cache: npm
+      - run: npm ci
+      - id: list
+        run: echo "pieces=$(node test/commands/long.ts --list)" >> "$GITHUB_OUTPUT"
+
+  piece:
+    needs: list
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        shard: [1, 2, 3, 4]
+        piece: ${{ fromJSON(needs.list.outputs.pieces) }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -32,9 +50,9 @@ jobs:
       - name: Install WebKit, and a display for it
         run: sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
       - run: npm ci
-      - run: npm run test:long -- --shard ${{ matrix.shard }}/4
+      - run: npm run test:long -- ${{ matrix.piece }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: test-results-${{ matrix.shard }}
+          name: test-results-${{ matrix.piece }}
           path: test-results/

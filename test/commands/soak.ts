@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { attacks } from '../soak/attacks.ts';
 import { fingerprints } from '../soak/fingerprints.ts';
+import { fullRoom } from '../soak/full-room.ts';
 import { halfCore } from '../soak/half-core.ts';
 import { kill } from '../soak/kill.ts';
 import { lessons } from '../soak/lessons.ts';
@@ -30,6 +31,8 @@ Tests that take too long for npm test. Exit code 0 if all promises hold,
   fingerprints
             a line for each of some hundred seeded runs, in the simulator and in the
             virtual class. Compare them before and after a change that should alter nothing
+  full-room in virtual time, 400 students go through the first lesson. It needs more memory
+            than Node.js usually takes: NODE_OPTIONS=--max-old-space-size=10000
   kill      a tab is killed: how soon do all others declare it dead?
   lessons   one lab after the other, while pages reload, devices sleep, students
             leave and the server dies (--first N begins with trial N)
@@ -58,6 +61,7 @@ Tests that take too long for npm test. Exit code 0 if all promises hold,
 const SOAKS: { readonly [name: string]: readonly [Soak, ...SoakOption[]] } = {
   monkey: [monkey, 'seed', 'runs', 'minutes', 'first'],
   fingerprints: [fingerprints],
+  'full-room': [fullRoom],
   kill: [kill, 'trials'],
   lessons: [lessons, 'trials', 'first'],
   'long-lesson': [longLesson],
@@ -111,7 +115,7 @@ async function main(): Promise<number> {
     labs,
     tell: (line) => console.log(line),
   };
-  if (soak !== monkey && soak !== fingerprints) prepareTabs();
+  if (![monkey, fingerprints, fullRoom].includes(soak)) prepareTabs();
   const findings = await soak(options);
   for (const finding of findings) console.log(lineOf(finding));
   return findings.every(keeps) ? 0 : 1;

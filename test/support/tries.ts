@@ -1,4 +1,4 @@
-/** True in `npm run test:long` and `npm run test:lab`, which play every case and many seeds. */
+/** True in `npm run test:long`, which plays every case and many seeds. */
 export const PLAYS_ALL = process.env['NETSPLIT_TEST_ALL'] !== undefined;
 
 /** How often to run a random test: a few times in CI, and many times if all is played. */

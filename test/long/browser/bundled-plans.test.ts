@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { addressOf } from '#client/views/plan-editor/learn-address.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { COURSE, LESSONS, TOPICS } from '#src/course/bundled-plans.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
@@ -11,7 +12,6 @@ import { sees, words } from '../../support/tabs/parts.ts';
 
 /** What only real pages show of the bundled plans. `long/class/bundled-plans.test.ts` plays each of them to its end. */
 
-const MINUTE_MS = 60_000;
 const PHONE = { width: 390, height: 844 };
 
 const PLANS_OF_EXERCISES = [...LESSONS, ...TOPICS].flatMap(({ name, plan }) => {
@@ -58,18 +58,23 @@ describe('the projector and a phone show the puzzles and examples', () => {
   });
 });
 
-test('a learner on a phone takes the whole course', { timeout: 45 * MINUTE_MS }, async () => {
-  const { page, errors } = await classroom.enter(`${classroom.server.origin}/learn`);
-  await page.setViewportSize(PHONE);
-  await page.getByRole('link', { name: LEARN.start }).click();
-  const press = (name: string | RegExp) => guideOf(page).getByRole('button', { name }).click();
-  for (const [index, item] of COURSE.steps.entries()) {
-    await sees(page, 'learner-step', index + 1, COURSE.steps.length);
-    if ('puzzle' in item) await words(page, await goalOf(item.puzzle)).waitFor();
-    if ('lab' in item) await learnLab(page);
-    await press('puzzle' in item ? LEARN.skip : LEARN.onward);
-  }
-  const done = COURSE.steps.filter((item) => !('puzzle' in item)).length;
-  await sees(page, 'course-progress', done, COURSE.steps.length);
+const COURSE_STEPS = COURSE.steps.map((item, itemIndex) => ({
+  item,
+  itemIndex,
+  what: 'lab' in item ? item.lab : titleOf(item, CATALOGUE),
+}));
+
+test.for(COURSE_STEPS)('a learner on a phone takes step %$ of the course, $what', async ({ item, itemIndex }) => {
+  const address = `${classroom.server.origin}/learn${addressOf({ plan: COURSE, itemIndex })}`;
+  const { page, errors } = await classroom.enter(address, (tab) => tab.setViewportSize(PHONE));
+  onTestFinished(() => page.context().close());
+  await sees(page, 'learner-step', itemIndex + 1, COURSE.steps.length);
+  if ('puzzle' in item) await words(page, await goalOf(item.puzzle)).waitFor();
+  if ('lab' in item) await learnLab(page);
+  await guideOf(page)
+    .getByRole('button', { name: 'puzzle' in item ? LEARN.skip : LEARN.onward })
+    .click();
+  if (itemIndex + 1 < COURSE.steps.length) await sees(page, 'learner-step', itemIndex + 2, COURSE.steps.length);
+  else await sees(page, 'course-progress');
   expect(errors).toEqual([]);
 });

@@ -12,7 +12,7 @@ test.each([
   { size: 28, writers: 28 },
   { size: 100, writers: 25 },
 ])(
-  `with $size students and one key, every step of ${CLASS_LABS.join(', ')} fits both projectors, and no thing goes uncounted`,
+  'with $size students and one key, every step of the board’s labs fits both projectors, and no thing goes uncounted',
   { timeout: 15 * MINUTE_MS },
   async ({ size, writers }) => {
     const classroom = await Classroom.open();

@@ -1,11 +1,11 @@
-import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { type Assumptions, GUARANTEE_TEXTS } from '#src/lesson/lab-kit/system-models.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import { lessonOf, openLabOf, playLab, playToTheEnd, startRound, stepEnds } from '../../support/tabs/played-lab.ts';
+import { download } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { LAB, REPLAY, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { words } from '../../support/tabs/parts.ts';
@@ -58,12 +58,25 @@ describe('every lab, from the question to the result', () => {
     await teacher.classmates(SIMULATED_COUNT);
     await teacher.watches(SIMULATED_COUNT + students.length);
   });
+  afterEach(() => expect(students.flatMap(({ errors }) => errors)).toEqual([]));
   afterAll(() => classroom?.close());
 
-  const results: ShownResult[] = [];
-  const play = async (name: string) => void results.push(await playAndClose(teacher, students, name));
+  test.each(TEAM_LABS)('$name, with two students and simulated students', async ({ name }) => {
+    await playAndClose(teacher, students, name);
+  });
 
-  test.each(TEAM_LABS)('$name, with two students and simulated students', ({ name }) => play(name));
+  /** Those of the first lesson. */
+  const results: ShownResult[] = [];
+
+  test('the labs of the first lesson end with one page that has all of them', async () => {
+    const { steps } = LESSONS[0]!.plan;
+    const hour = TEAM_LABS.filter(({ name }) => steps.some((step) => 'lab' in step && step.lab === name));
+    expect(hour.length).toBe(3);
+    for (const { name } of hour) results.push(await playAndClose(teacher, students, name));
+    const page = await download(teacher.page, TEACHER.saveLesson);
+    for (const { title } of hour) expect(page).toContain(title.replace('?', ''));
+    for (const { text } of results) expect(page).toContain(text);
+  });
 
   test('a run of the simulator that went wrong is played on the mesh', async () => {
     const { page } = teacher;
@@ -112,31 +125,7 @@ describe('every lab, from the question to the result', () => {
   test('the recording goes on after that reload, and shows the labs from before it', async () => {
     const reloaded = { text: (await lessonOf(teacher))!.result!, at: Date.now() };
     const replay = await classroom.replay(teacher.page);
-    // So many labs with twelve nodes can fill a recording, which then drops its oldest events.
-    const beginsAt = Number(await replay.getByLabel(REPLAY.moment).getAttribute('min'));
-    const kept = results.filter((_result, i) => (results[i - 1]?.at ?? 0) >= beginsAt);
-    expect(kept.length).toBeGreaterThan(results.length / 2);
-    for (const result of [...kept, reloaded]) await showsAgain(replay, result);
+    for (const result of [...results, reloaded]) await showsAgain(replay, result);
     await replay.context().close();
-    await teacher.page.getByRole('button', { name: TEACHER.labPanel, exact: true }).click();
-  });
-
-  test('the labs of the first lesson end with one page that has all of them', async () => {
-    const { steps } = LESSONS[0]!.plan;
-    const hour = TEAM_LABS.filter(({ name }) => steps.some((step) => 'lab' in step && step.lab === name));
-    expect(hour.length).toBe(3);
-    await teacher.callConsole('close', []);
-    await teacher.classmates(6);
-    for (const { name } of hour) await play(name);
-    // It draws all rounds of this class, which are over forty.
-    const download = teacher.page.waitForEvent('download', { timeout: 240_000 });
-    await teacher.page.getByRole('button', { name: TEACHER.saveLesson }).click();
-    const page = await readFile(await (await download).path(), 'utf8');
-    for (const { title } of hour) expect(page).toContain(title.replace('?', ''));
-    for (const { text } of results.slice(-hour.length)) expect(page).toContain(text);
-  });
-
-  test('complain of nothing', () => {
-    expect(students.flatMap(({ errors }) => errors)).toEqual([]);
   });
 });

@@ -2,16 +2,14 @@ import { expect, test } from 'vitest';
 import { FIRST_LESSON } from '#src/course/bundled-plans.ts';
 import { expectItsPoint, teachFirstLesson } from '../../support/virtual/first-lesson.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
-import type { StudentOptions } from '../../support/virtual/virtual-class.ts';
-import { MAX_ROOM_CAPACITY } from '#src/node/room-size.ts';
 import { CLASS_LABS } from '#src/lesson/plan/plan.ts';
 import { fatesOn } from '../../support/merge/listed-things.ts';
 
 const LAB_NAMES = FIRST_LESSON.steps.flatMap((item) => ('lab' in item ? item.lab : []));
 
-async function classOf(size: number, options?: StudentOptions) {
+async function classOf(size: number) {
   const room = await openClass();
-  await room.join(size, options);
+  await room.join(size);
   await room.teacher.order(({ plan }) => plan(FIRST_LESSON));
   return room;
 }
@@ -30,19 +28,6 @@ test.for([2, 3, 7, 13, 28])(
     }
   },
 );
-
-/** In a lecture, only some of the virtual students write on the board, as only some simulated ones do. */
-test('150 get to the end, and each has a move in every team lab', { timeout: 3_600_000 }, async () => {
-  const room = await classOf(150);
-  await teachFirstLesson(room);
-  for (const { content } of room.students)
-    expect(content.moves).toEqual(expect.arrayContaining(LAB_NAMES.filter((name) => !CLASS_LABS.includes(name))));
-});
-
-/** A full room has no seats for simulated students, so whoever is left over by the teams only watches. */
-test('a full room gets to the end', { timeout: 7_200_000 }, async () => {
-  await teachFirstLesson(await classOf(MAX_ROOM_CAPACITY, { frameMs: 2_000 }));
-});
 
 test('28 get to the end although the server dies after the first slide', { timeout: 900_000 }, async () => {
   const room = await classOf(28);

@@ -4,8 +4,9 @@ import { withHash } from '#src/protocols/raft/configuration.ts';
 import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { Classroom, type Student } from '../../support/tabs/classroom.ts';
+import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { part, sees } from '../../support/tabs/parts.ts';
+import { removeStudent, showNetwork } from '../../support/tabs/press.ts';
 import { get, put } from '../../support/tabs/store-tabs.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import type { Teacher } from '../../support/tabs/teacher.ts';
@@ -22,12 +23,13 @@ describe('a class of four with a teacher, and a student who has the developer to
   let victims: readonly Student[];
   let ids: readonly NodeId[];
   let teacherId: NodeId;
+  let teacherErrors: readonly string[];
   let hostile: HostileTab;
   const step = orderedSteps();
 
   beforeAll(async () => {
     classroom = await Classroom.open();
-    ({ teacher, teacherId, victims, ids, hostile } = await joinAttackedTabs(classroom));
+    ({ teacher, teacherId, teacherErrors, victims, ids, hostile } = await joinAttackedTabs(classroom));
   });
   afterAll(() => classroom?.close());
 
@@ -89,5 +91,16 @@ describe('a class of four with a teacher, and a student who has the developer to
         (net, count) => net.signals().forgedSignals >= count,
         before[nth]! + (nth === 0 ? 2 : 1),
       );
+  });
+
+  step('after a flood of cuts, the class recovers when the tab is removed', async () => {
+    await hostile.student.run((net, others) => {
+      for (let i = 0; i < 1_500; i++) net[i % 4 < 2 ? 'cut' : 'mend'](others[i % 2]!);
+    }, ids);
+    await showNetwork(teacher.page);
+    await removeStudent(teacher.page, (await hostile.student.call('self')).name);
+    await fullMesh(victims);
+    await victims[1]!.hasDelivered((await victims[0]!.call('broadcast', 'Cake')).id);
+    expect([...teacherErrors, ...victims.flatMap(({ errors }) => errors)]).toEqual([]);
   });
 });

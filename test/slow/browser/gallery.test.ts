@@ -14,24 +14,24 @@ import { PAGE, START, STUDENT, TEACHER, WATCH } from '../../support/tabs/control
 import { faces, showNetwork } from '../../support/tabs/press.ts';
 import { part, sees } from '../../support/tabs/parts.ts';
 
-/** It takes a minute and a half on two idle cores. Each step has its own limit. */
+/** With every scene at every size, it takes minutes. Each step has its own limit. */
 const WALK_LIMIT_MS = 600_000;
 
 const SENTENCES = join(import.meta.dirname, 'gallery-sentences.txt');
 
 const [PHONE] = SIZES;
 
-/** About a quarter of the number of scenes. */
-const BUCKETS = 55;
+/** About a tenth of the number of scenes. */
+const BUCKETS = 22;
 
 /** It depends on the scene's name alone, so a new scene doesn't move the others. */
 const bucketOf = ({ name }: Scene): number => new Random(name).below(BUCKETS);
 
-/** Looking for faults takes most of a walk's time. So CI inspects a scene of each bucket, and each page at every size. */
+/** Looking for faults takes most of a walk's time. So CI inspects a scene of each bucket, page and size. */
 const inspectedOf = (scenes: readonly Scene[]) =>
   sample(
     scenes.flatMap((scene) => SIZES.map((size) => ({ scene, size }))),
-    ({ scene, size }) => [bucketOf(scene), `${scene.state.split('/')[0]} at ${size.width}`],
+    ({ scene, size }) => [bucketOf(scene), scene.state.split('/')[0]!, size.width],
   );
 
 /** Runs in the page. It gives what each part with a test id says, without the numbers, of which some are times. */

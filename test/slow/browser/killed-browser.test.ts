@@ -4,12 +4,13 @@ import type { Incarnation } from '#src/node/vocabulary.ts';
 import type { RoomMember } from '#src/node/wire/signaling-messages.ts';
 import { Laptop } from '../../support/browsers/laptop.ts';
 import { testNodeId } from '../../support/node-ids.ts';
+import { tries } from '../../support/tries.ts';
 import { holds } from '../../support/until.ts';
 import { served } from '../../support/bare-pages/serve.ts';
 
 /** So many that some are left when the browser dies, however late a busy machine kills it. */
 const STEPS = 5_000;
-const KILLS = 5;
+const KILLS = tries(2, 5);
 const LATEST_KILL = 700;
 
 const READER = 99;

@@ -37,10 +37,10 @@ const allHave = (count: number, some = students) =>
     ),
   );
 
-step('nine students unplug the middle column, and their replicas are what the bare libraries make', async () => {
+step('six students unplug the middle column, and their replicas are what the bare libraries make', async () => {
   classroom = await Classroom.open();
   projector = (await Teacher.of(classroom)).page;
-  students = await classroom.join(9, undefined, async (page) => {
+  students = await classroom.join(6, undefined, async (page) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.addInitScript(tapChannels);
   });
@@ -56,12 +56,12 @@ step('nine students unplug the middle column, and their replicas are what the ba
 
   for (const { page } of middle) await press(page, STUDENT.unplug);
   for (const student of middle) await student.hasOpenLinks(0);
-  for (const student of [...left, right[0]!, right[2]!]) await add(student);
-  await Promise.all([allHave(4, left), allHave(3, right), allHave(1, middle)]);
-  await sees(projector, 'live-sentence', 5);
+  for (const student of [...left, right[0]!]) await add(student);
+  await Promise.all([allHave(3, left), allHave(2, right), allHave(1, middle)]);
+  await sees(projector, 'live-sentence', 4);
 
   for (const { page } of middle) await press(page, STUDENT.plugIn);
-  await allHave(6);
+  await allHave(4);
   for (const student of students) {
     const { replicas } = await student.run(({ live }) => live.state());
     const edits = await editsOnChannels(student.page, (await student.call('self')).room as RoomCode);
@@ -69,22 +69,31 @@ step('nine students unplug the middle column, and their replicas are what the ba
     const asInserts = (names: readonly string[]) => names.map((item) => ({ item }));
     expect(namesOf(replicas.yjs)).toMatchObject(asInserts(bareYjs(updatesIn(edits, 'yjs'))));
     expect(namesOf(replicas.automerge)).toMatchObject(asInserts(bareAutomerge(updatesIn(edits, 'automerge'))));
-    expect(replicas.lww!.length).toBeLessThan(4);
-    await sees(projector, 'live-sentence', 6 - replicas.lww!.length, 6);
+    expect(replicas.lww!.length).toBeLessThan(3);
+    await sees(projector, 'live-sentence', 4 - replicas.lww!.length, 4);
   }
 
   const centre = middle[1]!;
   const hasNeighbours = (count: number) =>
     centre.until(`${count} neighbours`, ({ live }, wanted) => live.state().neighbours.length === wanted, count);
-  await hasNeighbours(4);
+  await hasNeighbours(3);
   await press(centre.page.getByRole('group', { name: LIVE.neighbours }), await nameOf(left[1]!));
   await press(centre.page, LIVE.cutLink);
-  await hasNeighbours(3);
-  await press(projector, LIVE.unplug(await nameOf(middle[0]!)));
   await hasNeighbours(2);
-  await press(projector, LIVE.split);
+  await press(projector, LIVE.unplug(await nameOf(middle[0]!)));
   await hasNeighbours(1);
+  await press(projector, LIVE.split);
+  await hasNeighbours(0);
   expect(students.flatMap(({ errors }) => errors)).toEqual([]);
+});
+
+step('with the tool ‘Slow’, a click slows a link down, and a second one makes it quick again', async () => {
+  const name = LIVE.slowDown(await nameOf(right[0]!), await nameOf(right[1]!));
+  const link = (pressed: boolean) => projector.getByRole('button', { name, pressed, exact: true });
+  await press(projector, LIVE.slowTool);
+  await link(false).click();
+  await link(true).click();
+  await link(false).waitFor();
 });
 
 step('looking closer, the teacher sets a clock five seconds ahead, and its list wins against a later one', async () => {
@@ -94,7 +103,7 @@ step('looking closer, the teacher sets a clock five seconds ahead, and its list 
   await press(projector, LIVE.lookCloser);
   await press(projector, LIVE.lookAt(await nameOf(later)));
   await press(projector, LIVE.lookAt(await nameOf(ahead)));
-  await sees(projector, 'node-beliefs', 8);
+  await sees(projector, 'node-beliefs', 5);
   await press(projector, TEACHER.presets);
   await projector.getByRole('button', { name: TEACHER.clockAhead }).click();
   await ahead.until('a clock that is ahead', ({ clocks }) => clocks()!.wall - Date.now() > 4_000);
@@ -103,7 +112,7 @@ step('looking closer, the teacher sets a clock five seconds ahead, and its list 
   const winner = await ahead.run(({ live }) => live.add());
   await later.run(({ live }) => live.add());
   await press(projector, LIVE.heal);
-  await allHave(8);
+  await allHave(6);
   for (const student of students)
     expect((await student.run(({ live }) => live.state())).replicas.lww!.at(-1)).toBe(winner);
 });
@@ -150,7 +159,9 @@ const updatesIn = (edits: ReadonlyMap<string, WireEdit>, name: 'yjs' | 'automerg
 /** The board's edits that this page has sent or received, by their ids. */
 async function editsOnChannels(page: Page, room: RoomCode): Promise<Map<string, WireEdit>> {
   const edits = new Map<string, WireEdit>();
-  for (const chunks of await page.evaluate(() => window.tappedStreams!)) {
+  // Playwright would take seconds to copy so many numbers one by one.
+  const streams = JSON.parse(await page.evaluate(() => JSON.stringify(window.tappedStreams))) as number[][][];
+  for (const chunks of streams) {
     const reassembler = new Reassembler();
     for (const chunk of chunks) {
       const labelled = reassembler.accept(Uint8Array.from(chunk));

@@ -9,14 +9,28 @@ import { beginText, engineRow, openLiveText, press, textOn } from '../../support
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BOARD, LIVE, STUDENT } from '../../support/tabs/controls.ts';
-import { sees, words } from '../../support/tabs/parts.ts';
+import { part, sees, words } from '../../support/tabs/parts.ts';
+import { until } from '../../support/until.ts';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
 import { textOf } from '../../support/tabs/live-text.ts';
 
 const PATIENT = { timeout: 60_000 };
 
+/** More marks on one letter than a page may draw. */
+const PILE = /\p{M}{7}/u;
+
 const note = ({ page }: Student) => textOn(page);
 const struckOut = (within: Locator) => within.locator('del').allTextContents();
+
+const authorOf = (page: Page, text: string) =>
+  page.locator('.parts .part', { hasText: text }).first().getAttribute('title');
+
+/** Runs in a page. Automerge and Loro register each of their objects, and nothing else here does. */
+function breakLibraries(): void {
+  FinalizationRegistry.prototype.register = () => {
+    throw new Error('out of memory');
+  };
+}
 
 async function append(student: Student, text: string): Promise<void> {
   await note(student).press('End');
@@ -108,6 +122,7 @@ describe('the live class shares a text, by clicks alone', () => {
     const replay = await classroom.replay(projector);
     await expect.poll(() => struckOut(engineRow(replay, 'lww')), PATIENT).toEqual(['Alone']);
     expect([first, second].flatMap(({ errors }) => errors)).toEqual([]);
+    await replay.context().close();
   });
 
   step('the playground: predict, merge, edit, and pass it on as a link', async () => {
@@ -151,5 +166,53 @@ describe('the live class shares a text, by clicks alone', () => {
       automerge: kept,
       loro: kept,
     });
+  });
+
+  step('thousands of marks reach every board, but no page piles them up', async () => {
+    await beginText(projector);
+    for (const student of [first, second]) await expect.poll(() => note(student).inputValue(), PATIENT).toBe('');
+    const pile = `Z${'\u0301\u0316'.repeat(1_500)}`;
+    await note(first).fill(`Hello ${pile} there`);
+    await second.until(
+      'the paste',
+      async ({ board }, text) => (await board.state('yjs'))['note'] === text,
+      `Hello ${pile} there`,
+    );
+    await expect.poll(() => note(second).inputValue(), PATIENT).toMatch(/^Hello Z.* there$/);
+    expect(await note(second).inputValue()).not.toMatch(PILE);
+    await engineRow(projector, 'automerge')
+      .locator('.parts', { hasText: /^Hello Z.* there$/ })
+      .waitFor();
+    for (const page of [second.page, projector]) expect(await page.locator('body').innerText()).not.toMatch(PILE);
+  });
+
+  step('engines that throw lose their results, and the projector and the playground say so', async () => {
+    await projector.evaluate(breakLibraries);
+    await beginText(projector);
+    await expect.poll(() => note(first).inputValue(), PATIENT).toBe('');
+    await note(first).fill('Rude');
+    await words(engineRow(projector, 'yjs'), 'Rude').waitFor();
+    await sees(engineRow(projector, 'automerge'), 'text-status', 'out of memory');
+
+    const { page: playground } = await classroom.enter(`${classroom.server.origin}/merge#typed-backwards`);
+    await press(playground, BOARD.merge);
+    await press(playground, BOARD.allEngines);
+    for (const engine of ['automerge', 'loro'] as const) await engineRow(playground, engine).waitFor();
+    await playground.evaluate(breakLibraries);
+    await playground.getByRole('textbox', { name: BOARD.noteOf('Dove') }).fill('Later');
+    await words(engineRow(playground, 'crdt'), 'Later').waitFor();
+
+    await part(playground, 'engine-failure-loro').and(playground.getByRole('alert')).waitFor();
+    expect(await engineRow(playground, 'loro').count()).toBe(0);
+    await playground.close();
+  });
+
+  step('an author who has left keeps their name, on the projector and in the recording', async () => {
+    const { name } = await first.call('self');
+    await first.page.goto('about:blank');
+    await until(async () => (await teacher.observe()).nodes.length === 1, { what: 'the author to have left' });
+    expect(await authorOf(projector, 'Rude')).toBe(name);
+    expect(await authorOf(await classroom.replay(projector), 'Rude')).toBe(name);
+    expect(second.errors).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { PLAYS_ALL } from '../../support/tries.ts';
+import { PLAYS_ALL, tries } from '../../support/tries.ts';
 import { Classroom, type Student } from '../../support/tabs/classroom.ts';
 import {
   lessonOf,
@@ -14,8 +14,8 @@ import { until } from '../../support/until.ts';
 import { LAB } from '../../support/tabs/controls.ts';
 import { sees } from '../../support/tabs/parts.ts';
 
-/** With six tabs, everybody plays even in labs with only one group. */
-const STUDENTS = 6;
+/** With up to six tabs, everybody plays even in labs with only one group. */
+const STUDENTS = tries(2, 6);
 
 describe('students’ own code in a class', () => {
   let classroom: Classroom;
@@ -57,15 +57,14 @@ describe('students’ own code in a class', () => {
     await sees(teacher.page, 'authors');
   }
 
-  // A round with a sandbox in each tab takes half a minute, so CI only plays the one with a reload.
-  if (PLAYS_ALL)
+  // Each of these rounds takes half a minute. In CI, `quick/browser/lesson.test.ts` plays a student's own code.
+  if (PLAYS_ALL) {
     test('two students’ own code plays all-or-nothing with the others', async () => {
       await write(students.slice(0, 2), 'all-or-nothing', ['/**', '// mine\n/**']);
       await expectTwoAuthors(await playLab(teacher, students, 'all-or-nothing'));
       await teacher.callConsole('close', []);
     });
 
-  if (PLAYS_ALL)
     test('LAB-20 in the-lying-leader, students’ code and the lab’s own protocol accept each other’s signatures', async () => {
       // Groups have four, so at least one has both kinds of node.
       await write(students.slice(0, 3), 'the-lying-leader', ['/**', '// mine\n/**']);
@@ -76,28 +75,27 @@ describe('students’ own code in a class', () => {
       await teacher.callConsole('close', []);
     });
 
-  test('two students’ own code plays two-kings with the others, also after a reload', async () => {
-    await write(students.slice(0, 2), 'two-kings', ['/**', '// mine\n/**']);
-    await startLab(teacher, students, 'two-kings');
-    const [author] = students as [Student];
-    await until(() => codeOf(author), { what: 'own code' });
-    await author.page.reload();
-    await author.is('joined');
-    await until(() => codeOf(author), { what: 'own code after the reload' });
-    await expectTwoAuthors(await playToTheEnd(teacher, students));
-  });
+    test('two students’ own code plays two-kings, also after a reload, and the teacher lets everybody play it', async () => {
+      await write(students.slice(0, 2), 'two-kings', ['/**', '// mine\n/**']);
+      await startLab(teacher, students, 'two-kings');
+      const [author] = students as [Student];
+      await until(() => codeOf(author), { what: 'own code' });
+      await author.page.reload();
+      await author.is('joined');
+      await until(() => codeOf(author), { what: 'own code after the reload' });
+      await expectTwoAuthors(await playToTheEnd(teacher, students));
 
-  test('the teacher lets everybody play one student’s code, and goes back', async () => {
-    await teacher.page.getByRole('button', { name: LAB.playCodeOf(names[0]!) }).click();
-    await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round' });
-    const { sharedBy, isCounted } = await playToTheEnd(teacher, students);
-    expect({ sharedBy, isCounted }).toEqual({ sharedBy: names[0], isCounted: false });
-    for (const student of students) expect(await codeOf(student)).toEqual({ problem: null });
-    await teacher.page.getByRole('button', { name: LAB.playOwnProtocol }).click();
-    await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round' });
-    expect((await lessonOf(teacher))!.sharedBy).toBeNull();
-    await teacher.callConsole('close', []);
-  });
+      await teacher.page.getByRole('button', { name: LAB.playCodeOf(names[0]!) }).click();
+      await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round' });
+      const { sharedBy, isCounted } = await playToTheEnd(teacher, students);
+      expect({ sharedBy, isCounted }).toEqual({ sharedBy: names[0], isCounted: false });
+      for (const student of students) expect(await codeOf(student)).toEqual({ problem: null });
+      await teacher.page.getByRole('button', { name: LAB.playOwnProtocol }).click();
+      await until(async () => (await lessonOf(teacher))?.phase === 'play', { what: 'another round' });
+      expect((await lessonOf(teacher))!.sharedBy).toBeNull();
+      await teacher.callConsole('close', []);
+    });
+  }
 
   test('an endless loop ends its own node, and the class goes on', async () => {
     const last = students.at(-1)!;

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { relaySentence } from '#client/views/words/relay-words.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { PLAYS_ALL } from '../../support/tries.ts';
+import { tries } from '../../support/tries.ts';
 import { firefox, firefoxTabIn } from '../../support/tabs/both-browsers.ts';
 import { fullMesh, idsOf, openLinks, Student, studentIn } from '../../support/tabs/classroom.ts';
 import { type Capture, Lan, whyNoLan } from '../../support/browsers/lan.ts';
@@ -15,27 +15,33 @@ import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 
 const excuse = whyNoLan() ?? whyWithout('nft', 'tcpdump') ?? (firefox === undefined ? 'needs Firefox' : null);
 
-/** The browser of each laptop, and how many students use it. The teacher uses the first. Firefox hides and slows all windows but one. */
-const LAPTOPS = [
-  ['Chromium', 2],
-  ['Firefox', 1],
-  ['Chromium', 2],
-  ['Firefox', 1],
-] as const;
+/** Each has one student. The teacher uses the first. */
+interface Laptop {
+  readonly browser: 'Chromium' | 'Firefox';
+  /** It can reach nothing but the port of the pages. */
+  readonly isBlocked: boolean;
+}
 
-/** The first has both relayed and direct links. */
+const OPEN_CHROMIUM: Laptop = { browser: 'Chromium', isBlocked: false };
+const BLOCKED_CHROMIUM: Laptop = { browser: 'Chromium', isBlocked: true };
+const OPEN_FIREFOX: Laptop = { browser: 'Firefox', isBlocked: false };
+const BLOCKED_FIREFOX: Laptop = { browser: 'Firefox', isBlocked: true };
+
+/** The first has both relayed and direct links, and both browsers, so CI plays that. */
 const NETWORKS = [
-  { title: 'a network that blocks everything but the port of the pages for half of the class', blocked: [2, 3] },
-  ...(PLAYS_ALL ? [{ title: 'the same for the whole class', blocked: [0, 1, 2, 3] }] : []),
-];
+  { who: 'half of the class', laptops: [OPEN_CHROMIUM, OPEN_CHROMIUM, BLOCKED_CHROMIUM, BLOCKED_FIREFOX] },
+  { who: 'half of each browser’s users', laptops: [OPEN_CHROMIUM, OPEN_FIREFOX, BLOCKED_CHROMIUM, BLOCKED_FIREFOX] },
+  { who: 'the whole class', laptops: [BLOCKED_CHROMIUM, BLOCKED_FIREFOX, BLOCKED_CHROMIUM, BLOCKED_FIREFOX] },
+].slice(0, tries(1, Infinity));
 
-describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${excuse})` : ''}`, ({ blocked }) => {
+const TITLE = `a network that blocks everything but the port of the pages for $who${excuse ? ` (skipped: ${excuse})` : ''}`;
+
+describe.skipIf(excuse !== null).each(NETWORKS)(TITLE, ({ laptops }) => {
   const lan = new Lan();
   let server: TestServer;
   let capture: Capture;
   let teacher: Teacher;
   const students: Student[] = [];
-  const isBlocked = new Map<Student, boolean>();
   let ids: NodeId[];
   const step = orderedSteps();
 
@@ -44,24 +50,20 @@ describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${
     server = await startTestServer(lan.addHost());
     const { hostname, port } = new URL(server.origin);
     capture = await lan.capture();
-    for (const [number, [name, users]] of LAPTOPS.entries()) {
+    for (const laptop of laptops) {
       const { within } = lan.addHost();
       // Without a default route, a packet for a stranger would never leave the laptop, and couldn't be captured.
       lan.addDefaultRoute(within);
-      if (blocked.includes(number)) lan.blockAllBut(within, hostname, [Number(port)]);
-      const tabs: Student[] = [];
-      if (name === 'Firefox') {
-        const browser = await lan.launchFirefox(within);
+      if (laptop.isBlocked) lan.blockAllBut(within, hostname, [Number(port)]);
+      if (laptop.browser === 'Firefox') {
+        const tab = await firefoxTabIn(await (await lan.launchFirefox(within)).createBrowserContext());
         // Both kinds of page can evaluate an expression, and that's all that a student needs.
-        for (let i = 0; i < users; i++)
-          tabs.push(new Student((await firefoxTabIn(await browser.createBrowserContext())) as unknown as Page));
+        students.push(new Student(tab as unknown as Page));
       } else {
         const browser = await lan.launch(within);
-        if (number === 0) teacher = await Teacher.in(browser, server.teachUrl, { reducedMotion: 'reduce' });
-        for (let i = 0; i < users; i++) tabs.push(await studentIn(browser, 'about:blank'));
+        if (students.length === 0) teacher = await Teacher.in(browser, server.teachUrl, { reducedMotion: 'reduce' });
+        students.push(await studentIn(browser, 'about:blank'));
       }
-      for (const student of tabs) isBlocked.set(student, blocked.includes(number));
-      students.push(...tabs);
     }
   });
   afterAll(async () => {
@@ -70,14 +72,14 @@ describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${
   });
 
   async function hasTheRightPaths(): Promise<void> {
-    for (const student of students) {
+    for (const [seat, student] of students.entries()) {
       const peers = await student.until('the paths', (net) => net.peers().every(({ path }) => path) && net.peers());
-      const needsRelay = (id: NodeId) => isBlocked.get(student)! || isBlocked.get(students[ids.indexOf(id)]!)!;
+      const needsRelay = (id: NodeId) => laptops[seat]!.isBlocked || laptops[ids.indexOf(id)]!.isBlocked;
       expect(peers.map(({ path }) => path === 'relay')).toEqual(peers.map(({ id }) => needsRelay(id)));
     }
   }
 
-  step('six students in two browsers are linked, and only those without a direct path are relayed', async () => {
+  step('four students in two browsers are linked, and only those without a direct path are relayed', async () => {
     const startedAt = performance.now();
     await Promise.all(students.map(({ page }) => page.goto(server.joinUrl)));
     await fullMesh(students);
@@ -88,7 +90,7 @@ describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${
 
   step('the teacher’s page says that the class depends on the server', async () => {
     await teacher.watches(students.length);
-    const isPartly = blocked.length < LAPTOPS.length;
+    const isPartly = laptops.some(({ isBlocked }) => !isBlocked);
     await words(teacher.page, relaySentence('server', isPartly))
       .or(words(teacher.page, relaySentence('this computer', isPartly)))
       .waitFor();
@@ -113,8 +115,8 @@ describe.skipIf(excuse !== null).each(NETWORKS)(`$title${excuse ? ` (skipped: ${
     for (const [side, members] of sides.entries())
       for (const student of members) {
         await student.until(
-          'three that are declared dead',
-          (net) => net.peers().filter(({ verdict }) => verdict === 'dead').length === 3,
+          'two that are declared dead',
+          (net) => net.peers().filter(({ verdict }) => verdict === 'dead').length === 2,
         );
         expect(await guestsOf(student, 1)).toEqual([`guest ${side}`]);
         expect(sideIds[side]).toEqual(expect.arrayContaining(await openLinks(student)));

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { whyNoWhatIf } from '#src/course/contents.ts';
+import { CHAPTERS, whyNoWhatIf } from '#src/course/contents.ts';
 import { term } from '#src/course/glossary.ts';
 import { entryOf } from '#src/course/handbook/entries.ts';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
@@ -10,6 +10,7 @@ import { serveGallery } from '../../gallery/serve.ts';
 import { packStill, unpackStill } from '../../gallery/still.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import type { ServedPage } from '../../support/browsers/served-page.ts';
+import { sample } from '../../support/sample.ts';
 import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { castOf } from '../../support/simulated/told-rounds.ts';
 import { faultsOn } from '../../support/tabs/camera.ts';
@@ -100,38 +101,40 @@ async function fitsBothProjectors(): Promise<void> {
   }
 }
 
-test.for([...SIMULATED_LABS, oneList])(
-  '$name fits both projectors from its question to its idea, with long names',
-  async (lab) => {
-    const room = await openClass();
-    const { teacher } = room;
-    await giveLongNames(await room.join(7));
-    const check = async () => {
-      // Slides are drawn from the snapshot alone, and copying the trace would take longer than checking them.
-      await draw({ still: () => teacher.still({ hasTrace: false }) });
-      await fitsBothProjectors();
-    };
-    const variants = lab.kind === 'teams' ? Object.values(lab.variants) : [];
-    for (const settings of [{}, ...variants].slice(-tries(1, Infinity))) {
-      await teacher.order(({ open }) => open(lab.name, settings));
-      await room.pass(1_000);
-      await check();
-    }
-    await teacher.order(({ open }) => open(lab.name));
-    await teacher.next('answers');
-    for (const _slide of lab.briefing ?? []) await teacher.next('brief').then(check);
-    await teacher.next('play');
+const isInFirstChapter = (name: string) => CHAPTERS[0]!.labs.some((lab) => lab.name === name);
+
+/** CI draws the first lesson's labs, and one other. `simulation/slides.test.ts` lays out all, without a browser. */
+const DRAWN_LABS = sample([...SIMULATED_LABS, oneList], ({ name }) => [isInFirstChapter(name) && name]);
+
+test.for(DRAWN_LABS)('$name fits both projectors from its question to its idea, with long names', async (lab) => {
+  const room = await openClass();
+  const { teacher } = room;
+  await giveLongNames(await room.join(7));
+  const check = async () => {
+    // Slides are drawn from the snapshot alone, and copying the trace would take longer than checking them.
+    await draw({ still: () => teacher.still({ hasTrace: false }) });
+    await fitsBothProjectors();
+  };
+  const variants = lab.kind === 'teams' ? Object.values(lab.variants) : [];
+  for (const settings of [{}, ...variants].slice(-tries(1, Infinity))) {
+    await teacher.order(({ open }) => open(lab.name, settings));
     await room.pass(1_000);
     await check();
-    if (lab.kind === 'class') await teacher.playClassSteps(6_000);
-    const { slides } = await teacher.reaches('result');
-    for (const index of slides!.keys()) {
-      if (index > 0) await teacher.next('unfold');
-      await check();
-    }
-    await page.setViewportSize(SMALL);
-  },
-);
+  }
+  await teacher.order(({ open }) => open(lab.name));
+  await teacher.next('answers');
+  for (const _slide of lab.briefing ?? []) await teacher.next('brief').then(check);
+  await teacher.next('play');
+  await room.pass(1_000);
+  await check();
+  if (lab.kind === 'class') await teacher.playClassSteps(6_000);
+  const { slides } = await teacher.reaches('result');
+  for (const index of slides!.keys()) {
+    if (index > 0) await teacher.next('unfold');
+    await check();
+  }
+  await page.setViewportSize(SMALL);
+});
 
 test('each lens of a split live class fits the projector and a phone, with long names', async () => {
   const room = await openClass();

@@ -8,7 +8,7 @@ import { press, showNetwork } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
-import { STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { BOARD, ROOM, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { words } from '../../support/tabs/parts.ts';
 
 const PHONE = { width: 390, height: 844 };
@@ -130,6 +130,36 @@ describe('students break the network', () => {
     await linkIs('cut', ada, hostile.student);
     await teacher.watches(4);
   });
+
+  step(
+    'a student only sees the whole class while the teacher allows it, and their node still knows only its side',
+    async () => {
+      const nodes = [...all, hostile.student];
+      const toggle = ada.page.getByRole('switch', { name: STUDENT.seeEverything });
+      const allow = (checked: boolean) => projector.getByRole('switch', { name: ROOM.godView, checked });
+      await teacher.order('heal');
+      expect(await toggle.count()).toBe(0);
+      await press(projector, TEACHER.classPanel);
+      await allow(false).click();
+      await toggle.click();
+
+      const ids = await idsOf(nodes);
+      const { version } = await teacher.order('partition', [ids.slice(0, 2), ids.slice(2)], { style: 'cut' });
+      await waitForRoomState(nodes, version);
+      const picture = ada.page.getByRole('group', { name: STUDENT.fromAbove });
+      for (const node of nodes) await picture.getByLabel(TEACHER.node(await nameOf(node))).waitFor();
+      // The wall comes from cuts between other nodes. This node wasn't told of those rules.
+      await expect.poll(() => picture.getByRole('group', { name: BOARD.anySide }).count(), { timeout: 60_000 }).toBe(2);
+      expect((await ada.call('peers')).map(({ link }) => link).sort()).toEqual(['cut', 'cut', 'open']);
+      // The view from above isn't a node, so the class hasn't grown.
+      expect((await teacher.observe()).nodes).toHaveLength(4);
+
+      await teacher.order('heal');
+      await allow(true).click();
+      await toggle.waitFor({ state: 'hidden' });
+      await fullMesh(nodes);
+    },
+  );
 
   step('a replay shows a cut, and who pulled a plug', async () => {
     await teacher.order('choose', { studentsMayUnplug: true });

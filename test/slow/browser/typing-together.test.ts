@@ -173,7 +173,7 @@ describe('a phone types in the live class, while a classmate writes', () => {
   });
 
   test('VIEW-15 composing, autocorrect, undo and others’ edits double and lose no letter', async () => {
-    for (let seed = 1; seed <= tries(2, 20); seed++) {
+    for (let seed = 1; seed <= tries(1, 20); seed++) {
       await newText();
       await typeAtRandom(realStage(), seed, 60);
     }

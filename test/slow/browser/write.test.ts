@@ -93,18 +93,20 @@ describe.each(ENGINES)('students’ code in %s', (name) => {
     }
   });
 
-  test('a student who mends the bug is told so', async () => {
-    const textOf = (selector: string) => tab.evaluate(`document.querySelector('${selector}')?.textContent`);
-    const neverTrue = ticketLab.properties(defaultSettings(ticketLab)).find(({ kind }) => kind === 'sometimes')!;
-    await open('did-it-arrive');
-    await tab.evaluate("netsplit.write.begin('built-in')");
-    const builtIn = (await tab.evaluate('netsplit.write.source()')) as string;
-    await tab.evaluate("netsplit.write.begin('bug')");
-    await attempt({});
-    expect(await textOf('[data-testid="violation"]')).toContain(neverTrue.name);
-    await attempt({ 'ticket-shop.ts': builtIn });
-    expect(await textOf('[data-testid="trial-mended"]')).toBeTruthy();
-  });
+  // Its hundreds of runs take too long for CI.
+  if (PLAYS_ALL)
+    test('a student who mends the bug is told so', async () => {
+      const textOf = (selector: string) => tab.evaluate(`document.querySelector('${selector}')?.textContent`);
+      const neverTrue = ticketLab.properties(defaultSettings(ticketLab)).find(({ kind }) => kind === 'sometimes')!;
+      await open('did-it-arrive');
+      await tab.evaluate("netsplit.write.begin('built-in')");
+      const builtIn = (await tab.evaluate('netsplit.write.source()')) as string;
+      await tab.evaluate("netsplit.write.begin('bug')");
+      await attempt({});
+      expect(await textOf('[data-testid="violation"]')).toContain(neverTrue.name);
+      await attempt({ 'ticket-shop.ts': builtIn });
+      expect(await textOf('[data-testid="trial-mended"]')).toBeTruthy();
+    });
 
   describe('attacks', () => {
     let protocol: string;

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { FIRST_LESSON } from '#src/course/bundled-plans.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { CONFIRMATION_MS } from '#src/lesson/lead/next-and-back.ts';
@@ -6,14 +6,15 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { teamLabOf } from '#src/room/lesson.ts';
 import { sample } from '../../support/sample.ts';
 import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
-import { PLAYS_ALL } from '../../support/tries.ts';
+import { PLAYS_ALL, tries } from '../../support/tries.ts';
 import { expectItsPoint } from '../../support/virtual/first-lesson.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student } from '../../support/virtual/virtual-class.ts';
 
-/** In a class of 28, something happens to one student in the middle of a round. It costs their own group at most. */
+/** Something happens to one student in the middle of a round. It costs their own group at most. */
 
-const STUDENTS = 28;
+/** Fourteen are two groups, even in the lab with the largest. */
+const STUDENTS = tries(14, 28);
 const MAX_DELAY_MS: Milliseconds = 15_000;
 const MAX_ROUND_MS: Milliseconds = 300_000;
 const LOOK_EVERY_MS: Milliseconds = 200;
@@ -25,6 +26,8 @@ const MISHAPS = {
   reloads: (student: Student) => student.reload(),
   leaves: (student: Student) => student.close(),
 };
+
+const MISHAP_NAMES = Object.keys(MISHAPS) as (keyof typeof MISHAPS)[];
 
 interface Mishap {
   readonly what: keyof typeof MISHAPS;
@@ -76,26 +79,28 @@ async function play(lab: string, mishap: Mishap | null) {
 
 const UNHARMED = { phase: 'result', isSameRound: true, isDisturbed: false, lostOutsiders: [], blamedOthers: [] };
 
-const firstLabs = FIRST_LESSON.steps.flatMap((item) => ('lab' in item ? item.lab : []));
 /** Beside the first lesson's labs, CI has one in which a node crashes while the teams go in step. */
-const labs = SIMULATED_LABS.filter(({ name }) => PLAYS_ALL || [...firstLabs, 'how-long'].includes(name));
+const LABS_IN_CI = [...FIRST_LESSON.steps.flatMap((item) => ('lab' in item ? item.lab : [])), 'how-long'];
 
-describe.for(labs)('in $name, nobody waits long if a student', (lab) => {
-  const all = lab
+const CASES = SIMULATED_LABS.filter(({ name }) => PLAYS_ALL || LABS_IN_CI.includes(name)).flatMap((lab) =>
+  lab
     .steps(defaultSettings(lab))
-    .flatMap((_, index) => Object.keys(MISHAPS).map((what) => ({ what, step: index + 1 }) as Mishap));
-  const mishaps = firstLabs.includes(lab.name)
-    ? all.filter(({ what, step }) => PLAYS_ALL || what !== 'stops tapping' || step === 1)
-    : sample(all, ({ what, step }) => [what, step]);
-  let withoutMishap: ReturnType<typeof play> | undefined;
+    .flatMap((_, index) => MISHAP_NAMES.map((what) => ({ lab: lab.name, what, step: index + 1 }))),
+);
 
-  test.for(mishaps)('$what in step $step', async (mishap) => {
-    const usual = await (withoutMishap ??= play(lab.name, null));
-    const { tookMs, ending } = await play(lab.name, mishap);
+/** By lab. */
+const withoutMishap = new Map<string, ReturnType<typeof play>>();
+
+test.for(sample(CASES, ({ lab, what, step }) => [lab, what, step]))(
+  'in $lab, nobody waits long if a student $what in step $step',
+  async ({ lab, ...mishap }) => {
+    if (!withoutMishap.has(lab)) withoutMishap.set(lab, play(lab, null));
+    const usual = await withoutMishap.get(lab)!;
+    const { tookMs, ending } = await play(lab, mishap);
     expect(ending).toEqual(UNHARMED);
     expect(tookMs - usual.tookMs).toBeLessThanOrEqual(MAX_DELAY_MS);
-  });
-});
+  },
+);
 
 test('a group of seven elects and books with one node unplugged throughout', async () => {
   const room = await openClass();

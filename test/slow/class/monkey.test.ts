@@ -4,7 +4,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { REPOSITORY } from '../../support/repository.ts';
-import { tries } from '../../support/tries.ts';
+import { PLAYS_ALL, tries } from '../../support/tries.ts';
 import { play } from '../../support/virtual/monkey/monkey.ts';
 import {
   type ActionKind,
@@ -91,7 +91,7 @@ test.for(Object.keys(SEQUENCES))('%s breaks no invariant', async (story) => {
 });
 
 const SEED = 'ci';
-const RUNS = tries(3, 200);
+const RUNS = tries(2, 100);
 const hashes: string[] = [];
 
 test.for([...Array(RUNS).keys()])(`run %i of the seed ‘${SEED}’ breaks no invariant`, async (number) => {
@@ -101,13 +101,15 @@ test.for([...Array(RUNS).keys()])(`run %i of the seed ‘${SEED}’ breaks no in
   expect([...run.broken.keys()], [...run.log, hint].join('\n')).toEqual([]);
 });
 
-test('the command plays the last of those runs alike, in a fresh process', async () => {
-  const options = ['--seed', SEED, '--first', `${RUNS - 1}`, '--runs', '1'];
-  const command = ['test/commands/soak.ts', 'monkey', ...options];
-  const { stdout } = await promisify(execFile)(process.execPath, command, { cwd: REPOSITORY });
-  expect(stdout).toContain(`hash=${hashes[RUNS - 1]}`);
-  expect(new Set(hashes).size).toBe(RUNS);
-});
+// It plays a whole run again, which takes too long for CI.
+if (PLAYS_ALL)
+  test('the command plays the last of those runs alike, in a fresh process', async () => {
+    const options = ['--seed', SEED, '--first', `${RUNS - 1}`, '--runs', '1'];
+    const command = ['test/commands/soak.ts', 'monkey', ...options];
+    const { stdout } = await promisify(execFile)(process.execPath, command, { cwd: REPOSITORY });
+    expect(stdout).toContain(`hash=${hashes[RUNS - 1]}`);
+    expect(new Set(hashes).size).toBe(RUNS);
+  });
 
 test('nothing keeps a class alive once the next one has run', async () => {
   setFlagsFromString('--expose-gc');

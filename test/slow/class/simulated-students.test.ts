@@ -4,7 +4,7 @@ import { SENTENCES } from '#client/session/simulated/words.ts';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
-/** Simulated students live in a worker of the teacher's page. `slow/browser/simulated-class.test.ts` has the buttons. */
+/** Simulated students live in a worker of the teacher's page. `long/browser/simulated-class.test.ts` has the buttons. */
 
 const CLASS = CLASS_SIZES.seminar;
 

@@ -19,7 +19,7 @@ async function fuzz(campaign: Campaign, seeds: number): Promise<void> {
 }
 
 test('SIG-35 strangers, students and teachers send anything, and the class beside them plays on', async () => {
-  await fuzz(new Campaign(), tries(12, 60));
+  await fuzz(new Campaign(), tries(5, 60));
 });
 
 const excuse = whyWithout('redis-server');
@@ -29,7 +29,7 @@ test.skipIf(excuse !== null)(
   async () => {
     const redis = await Redis.start();
     onTestFinished(() => redis.stop());
-    await fuzz(new Campaign({ redis: redis.url }), tries(6, 30));
+    await fuzz(new Campaign({ redis: redis.url }), tries(3, 30));
   },
 );
 

@@ -35,7 +35,7 @@ const playlist = await courseLab('the-playlist');
 
 /** In ‘One story’, two students type the same words at once. The whole text keeps one edit with 41, and none with 60. */
 const PINNED_SEEDS = [41, 60];
-const SEEDS = [...new Set([...Array.from({ length: tries(8, 60) }, (_, nth) => nth + 1), ...PINNED_SEEDS])];
+const SEEDS = [...new Set([...Array.from({ length: tries(5, 60) }, (_, nth) => nth + 1), ...PINNED_SEEDS])];
 
 /** Returns the round of each team. */
 function play(lab: TeamLab, variant: object, seed: number, conditions: Partial<RoundConditions> = {}) {

@@ -244,7 +244,7 @@ test.each(sample(CLASSES, ([, size]) => [size!]))(
 );
 
 if (PLAYS_ALL)
-  test('these classes have brought about every kind of sentence', () => {
+  test('these classes have brought about every kind of sentence of one-list-two-sides, the-sides-disagree and a-wrong-clock', () => {
     expect([...told]).toEqual(
       expect.arrayContaining([
         ...['lost nothing', 'lost some', 'lost to a clock'],

@@ -59,32 +59,22 @@ describe('GRADER-1 a student’s code reaches nothing of the grader', () => {
     expect(row('mallory')).toMatchObject({ passed: '0', rule: 'a new leader within five seconds' });
   });
 
-  test('an exercise can’t reach the grader’s process', async () => {
-    const code = { 'saga.ts': WRONG_SAGA + LEAKS.lab(SIGNAL_THE_GRADER) };
-    const { row } = await grade(tempFolder({ 'mallory.json': saved(code) }));
-    expect(row('mallory')).toMatchObject({ passed: '0', why: expect.stringContaining('It waits for ever') });
-  });
-
   test('an empty Raft can’t forge its marks', async () => {
     const forged = LEAKS.raft(forging('{ ...this, mark: 1, problem: null, finding: null }')) + EMPTY;
     const { row } = await grade(tempFolder({ 'mallory.ts': forged }), FEW_RUNS);
     expect(row('mallory')).toMatchObject({ passed: '0', marks: ['0%', '0%', '0%', '0%'] });
   });
 
-  test('an exercise can’t change its checks', async () => {
+  // Each exercise takes hundreds of runs, so one tries all three.
+  test('an exercise can’t reach the grader’s process, change its checks, or hide its verdict', async () => {
     const lab = readFileSync(join(REPOSITORY, 'src/course/labs/undo-the-coffee/lab.ts'), 'utf8');
     const withoutChecks = `${lab.replace('export default', 'const lab =')}
       export default { ...lab, measures: {}, steps: () => [] };`;
     const hidesVerdict = `const { stringify } = JSON;
       JSON.stringify = (data, ...rest) => stringify(data?.shortest ? { shortest: null } : data, ...rest);`;
-    const { rows } = await grade(
-      tempFolder({
-        'own-lab.json': saved({ 'saga.ts': WRONG_SAGA, 'lab.ts': withoutChecks }),
-        'own-verdict.json': saved({ 'saga.ts': WRONG_SAGA + hidesVerdict }),
-      }),
-    );
-    const failed = { passed: '0', why: expect.stringContaining('It waits for ever') };
-    expect(rows).toMatchObject([failed, failed]);
+    const saga = `${WRONG_SAGA}{${LEAKS.lab(SIGNAL_THE_GRADER)}}{${hidesVerdict}}`;
+    const { row } = await grade(tempFolder({ 'mallory.json': saved({ 'saga.ts': saga, 'lab.ts': withoutChecks }) }));
+    expect(row('mallory')).toMatchObject({ passed: '0', why: expect.stringContaining('It waits for ever') });
   });
 });
 
@@ -221,6 +211,15 @@ describe('GRADER-6 what a student writes stays text', () => {
     );
     expect(readdirSync(elsewhere)).toEqual(['diary.txt']);
     expect(readFileSync(join(elsewhere, 'diary.txt'), 'utf8')).toBe('Dear diary');
+  });
+
+  test('a link that waits where a page will be written isn’t followed', async () => {
+    const diary = join(tempFolder({ 'diary.txt': 'Dear diary' }), 'diary.txt');
+    const folder = tempFolder({ 'anna.ts': EMPTY, 'marks-pages/raft.ts': EMPTY });
+    symlinkSync(diary, join(folder, 'marks-pages/anna.html'));
+    const { pages } = await grade(folder, FEW_RUNS, join(folder, 'marks.csv'));
+    expect(readFileSync(diary, 'utf8')).toBe('Dear diary');
+    expect(readFileSync(join(pages, 'anna.html'), 'utf8')).toContain('Nobody led');
   });
 });
 

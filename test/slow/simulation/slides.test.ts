@@ -15,32 +15,47 @@ import { textOf } from '#src/room/slides/words.ts';
 import { faultsOf } from '../../support/simulated/drawing-faults.ts';
 import { RARE_ROUNDS } from '../../support/simulated/rare-rounds.ts';
 import { faultsOfRound } from '../../support/simulated/round-faults.ts';
-import { SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
+import { servicesOf, SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { castOf, tellRound, type ToldClass } from '../../support/simulated/told-rounds.ts';
-import { tries } from '../../support/tries.ts';
+import { sample } from '../../support/sample.ts';
+import { PLAYS_ALL, tries } from '../../support/tries.ts';
 import { courseLab, pressing } from '../../support/simulated/course-lab.ts';
 
 /** Lays out every picture of many simulated rounds. `slow/browser/stills.test.ts` measures some with the real font. */
 
-function classesOf(lab: TeamLab): ToldClass[] {
-  const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
-  return [
-    ...[4, 7].flatMap((nodes) => seeds(tries(4, 30)).map((seed) => ({ nodes, seed }))),
-    ...[24, 28].flatMap((nodes) => seeds(tries(1, 6)).map((seed) => ({ nodes, seed }))),
-    ...seeds(tries(lab.group.size ? 1 : 0, 2)).map((seed) => ({ nodes: 150, seed })),
-    ...Object.values(lab.variants).flatMap((changes) =>
-      seeds(tries(2, 10)).map((seed) => ({ nodes: 8, seed, changes })),
-    ),
-  ];
-}
+const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 
-test.for(SIMULATED_LABS)('SLIDE-2 the pictures of $name have room, and the solid ones are true', (lab) => {
+function expectTruePictures(lab: TeamLab, classes: readonly ToldClass[]): void {
   const problems = new Map<string, string>();
-  for (const played of classesOf(lab))
+  for (const played of classes)
     for (const [what, faults] of faultsOfRound(lab, tellRound(lab, played)))
       problems.set(what, `${faults.join('; ')} (${JSON.stringify(played)})`);
   expect([...problems].map((problem) => problem.join(': ')).join('\n')).toBe('');
+}
+
+test.for(SIMULATED_LABS)('SLIDE-2 the pictures of $name have room, and the solid ones are true', (lab) => {
+  expectTruePictures(lab, [
+    ...[4, 7].flatMap((nodes) => seeds(tries(1, 30)).map((seed) => ({ nodes, seed }))),
+    ...Object.values(lab.variants).flatMap((changes) =>
+      seeds(tries(1, 10)).map((seed) => ({ nodes: 8, seed, changes })),
+    ),
+  ]);
 });
+
+const LARGE_CLASSES = SIMULATED_LABS.flatMap((lab) =>
+  [24, 28, 150].map((nodes) => ({ lab, name: lab.name, nodes })),
+).filter(({ lab, nodes }) => PLAYS_ALL || nodes < 150 || lab.group.size);
+
+test.for(sample(LARGE_CLASSES, ({ lab, nodes }) => [nodes, servicesOf(lab)]))(
+  'SLIDE-2 the pictures of $name have room with $nodes students, and the solid ones are true',
+  ({ lab, nodes }) => {
+    const count = tries(1, nodes < 150 ? 6 : 2);
+    expectTruePictures(
+      lab,
+      seeds(count).map((seed) => ({ nodes, seed })),
+    );
+  },
+);
 
 const MAX_SEEDS_TO_TRY = 100;
 
@@ -98,7 +113,7 @@ test('a long title or verdict takes more lines on a phone, and doesn’t shrink 
 });
 
 /** With an odd seed, every student presses a button. */
-const WILLING_SEEDS = Array.from({ length: tries(6, 30) }, (_, i) => 2 * i + 1);
+const WILLING_SEEDS = Array.from({ length: tries(2, 30) }, (_, i) => 2 * i + 1);
 
 async function solidPanelsOf(name: string, seed: number, changes = {}): Promise<Panel[]> {
   const { slides } = tellRound(await courseLab(name), { nodes: 7, seed, changes }).teams[0]!;

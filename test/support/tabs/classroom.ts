@@ -138,7 +138,11 @@ export class Classroom {
   /** Opens the recording of a teacher's page at its end. That of a long lesson takes a while. */
   async replay(teacher: Page): Promise<Page> {
     const showClass = teacher.getByRole('button', { name: TEACHER.classPanel });
-    await showClass.or(teacher.getByRole('button', { name: LIVE.students, exact: true })).click();
+    // In the live class, the panel's own tab is only there once the panel is open.
+    await showClass
+      .or(teacher.getByRole('button', { name: LIVE.students, exact: true }))
+      .first()
+      .click();
     const patiently = { timeout: 240_000 };
     const download = teacher.waitForEvent('download', patiently);
     await teacher.getByRole('button', { name: ROOM.exportRecording }).click();

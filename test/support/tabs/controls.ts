@@ -151,6 +151,8 @@ export const LIVE = {
   anyThing: /^Add the /,
   neighbours: 'Your neighbours',
   cutLink: 'Cut the link',
+  slowTool: 'Slow',
+  slowDown: (one: string, other: string) => `Slow down the link of ${one} and ${other}`,
   unplug: (name: string) => `Unplug ${name}`,
 };
 

@@ -3,7 +3,7 @@ import { TEAM_LABS } from '#src/course/contents.ts';
 import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
 import { endEverywhere } from '../../../../support/simulated/ended-rounds.ts';
 
-/** `test/slow/simulation/ended-rounds.test.ts` ends every variant, in more classes and at more moments. */
+/** `test/long/simulation/ended-rounds.test.ts` ends every variant, in more classes and at more moments. */
 const PLAN = { variant: DEFAULT_VARIANT, nodes: 4, seed: 1, endsPerStep: 1 };
 const WHOLE = { ...PLAN, nobodyLeaves: true };
 

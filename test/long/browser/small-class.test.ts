@@ -1,13 +1,13 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
+import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
-import { Teacher, waitForRoomState } from '../../support/tabs/teacher.ts';
-import { BOARD, LAB, ROOM, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
+import { Teacher } from '../../support/tabs/teacher.ts';
+import { BOARD, LAB, startingWith, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { skipResult } from '../../support/tabs/taught-plan.ts';
-import { faces, showNetwork } from '../../support/tabs/press.ts';
+import { faces, press, showNetwork } from '../../support/tabs/press.ts';
 import { ruleWords } from '#client/views/words/rule-words.ts';
 
 const AHEAD_MS = 5_000;
@@ -31,9 +31,6 @@ describe('two tabs, some classmates and a teacher', () => {
     left = students[0]!.page;
   });
   afterAll(() => classroom?.close());
-
-  const toggle = () => left.getByRole('switch', { name: STUDENT.seeEverything });
-  const allow = (checked: boolean) => teacher.page.getByRole('switch', { name: ROOM.godView, checked });
 
   const preset = async (name: string) => {
     await teacher.page.getByRole('button', { name: TEACHER.presets }).click();
@@ -82,37 +79,9 @@ describe('two tabs, some classmates and a teacher', () => {
     await page.keyboard.press('Escape');
   });
 
-  step('a student may not look from above until the teacher allows it', async () => {
-    expect(await toggle().count()).toBe(0);
-    await teacher.page.getByRole('button', { name: TEACHER.classPanel }).click();
-    await allow(false).click();
-    await toggle().click();
-  });
-
-  step('it sees both sides of a split, and its node still knows only its own', async () => {
-    const ids = await idsOf(nodes);
-    const { version } = await teacher.order('partition', [ids.slice(0, 2), ids.slice(2)], { style: 'cut' });
-    await waitForRoomState(nodes, version);
-    const picture = left.getByRole('group', { name: STUDENT.fromAbove });
-    for (const node of nodes) await picture.getByLabel(TEACHER.node((await node.call('self')).name)).waitFor();
-    // The wall comes from cuts between other nodes. This node wasn't told of those rules.
-    await expect.poll(() => picture.getByRole('group', { name: BOARD.anySide }).count(), { timeout: 60_000 }).toBe(2);
-    const links = (await students[0]!.call('peers')).map(({ link }) => link).sort();
-    expect(links).toEqual(['cut', 'cut', 'open']);
-    // The view from above isn't a node, so the class hasn't grown.
-    expect((await teacher.observe()).nodes).toHaveLength(4);
-  });
-
-  step('it is put out when the teacher ends that, and its node stays', async () => {
-    await teacher.order('heal');
-    await allow(true).click();
-    await allow(false).waitFor();
-    await toggle().waitFor({ state: 'hidden' });
-    await fullMesh(nodes);
-  });
-
   step('a preset sets a clock ahead, and Undo sets it right', async () => {
     const { name } = await nodes[1]!.call('self');
+    await press(teacher.page, TEACHER.classPanel);
     await teacher.page
       .locator('aside')
       .getByRole('button', { name: startingWith(name) })

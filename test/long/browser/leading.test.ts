@@ -1,7 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
-import { sample } from '../../support/sample.ts';
-import { servicesOf, SIMULATED_LABS } from '../../support/simulated/lab-variants.ts';
 import { Classroom, type Student, withoutFrames } from '../../support/tabs/classroom.ts';
 import { lessonOf, openLabOf, playToTheEnd, startRound } from '../../support/tabs/played-lab.ts';
 import { ServerLine } from '../../support/tabs/server-line.ts';
@@ -12,7 +10,6 @@ import { sees, words } from '../../support/tabs/parts.ts';
 import { button, download, press, pressTwice, showNetwork } from '../../support/tabs/press.ts';
 import { click, offers } from '../../support/tabs/taught-plan.ts';
 import { courseLab } from '../../support/simulated/course-lab.ts';
-import { hasFixedSize } from '#src/lesson/lab-kit/group-size.ts';
 
 const twoGenerals = await courseLab('two-generals');
 
@@ -91,36 +88,21 @@ test('‘Back’ only shows the question, and ‘Ask again’ asks it anew, whic
   await phoneShows('ask');
 });
 
-/** The server takes 60 changes at once from one page, and a lab takes four. On an idle machine, this test is that fast. */
-const LABS_AT_ONCE = 12;
-
-const ENDED_LABS = sample(SIMULATED_LABS, (lab) => [servicesOf(lab), hasFixedSize(lab)]).map(({ name }) => name);
-
-const LAB_BATCHES = Array.from({ length: Math.ceil(ENDED_LABS.length / LABS_AT_ONCE) }, (_, nth) =>
-  ENDED_LABS.slice(nth * LABS_AT_ONCE, (nth + 1) * LABS_AT_ONCE),
-);
-
-test.for(LAB_BATCHES.map((labs) => [labs.join(', '), labs] as const))(
-  'no real page throws if a round is ended as soon as it has begun (%s)',
-  { timeout: 300_000 },
-  async ([, labs]) => {
-    const [phone] = (await classroom.join(1)) as [Student];
-    for (const name of labs) {
-      await open(name);
-      await next();
-      await startRound(teacher);
-      await teacher.callConsole('endRound', []);
-      const { result, slides, isCounted } = (await lessonOf(teacher))!;
-      expect(isCounted, name).toBe(false);
-      // Some labs have an early result at once. That is told in slides, which a phone holds back.
-      await teacher.page.getByRole('article', { name: LAB.result }).waitFor();
-      if (slides) await sees(phone.page, 'untold');
-      else for (const page of [teacher.page, phone.page]) await words(page, result!).first().waitFor();
-    }
-    await download(teacher.page, TEACHER.saveLesson);
-    expect([...phone.errors, ...student.errors]).toEqual([]);
-  },
-);
+test.for(TEAM_LABS)('no real page throws if a round of $name is ended as soon as it has begun', async ({ name }) => {
+  const [phone] = (await classroom.join(1)) as [Student];
+  await open(name);
+  await next();
+  await startRound(teacher);
+  await teacher.callConsole('endRound', []);
+  const { result, slides, isCounted } = (await lessonOf(teacher))!;
+  expect(isCounted).toBe(false);
+  // Some labs have an early result at once. That is told in slides, which a phone holds back.
+  await teacher.page.getByRole('article', { name: LAB.result }).waitFor();
+  if (slides) await sees(phone.page, 'untold');
+  else for (const page of [teacher.page, phone.page]) await words(page, result!).first().waitFor();
+  await download(teacher.page, TEACHER.saveLesson);
+  expect([...phone.errors, ...student.errors]).toEqual([]);
+});
 
 test('without the server, the page says what can’t be done, and the open lab and its variants can be played', async () => {
   const { page } = teacher;

@@ -5,6 +5,7 @@ import type { WhatIfResult } from '#src/simulator/what-if/what-if.ts';
 import { Classroom, fullMesh, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
 import { labTitle, lessonOf, playLab } from '../../support/tabs/played-lab.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
+import { holds } from '../../support/until.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { WHAT_IF } from '../../support/tabs/controls.ts';
 import { part } from '../../support/tabs/parts.ts';
@@ -66,6 +67,10 @@ describe('a lock and ‘What if?’, with two tabs and three simulated students'
     expect(same.result).toBe((await lessonOf(teacher))!.result);
     const { number } = messages.findLast(({ type, lost }) => type === 'ticket' && !lost)!;
     expect((await again([{ message: number, do: 'lose' }]))!.messages[number]!.lost).toBe(true);
+    // A replay ends with its last event, and would miss the repeatable round if that was recorded later.
+    const checkedAt = Date.now();
+    await nodes[0]!.call('broadcast', 'Later');
+    await holds(page, (time) => window.netsplit!.trace().some(({ at }) => at > time), checkedAt);
     const replay = await classroom.replay(page);
     for (const each of [page, replay]) {
       await each.getByRole('button', { name: WHAT_IF.open }).click();

@@ -10,7 +10,6 @@ import { sumOf } from '#src/lesson/lab-kit/measure.ts';
 import { type LabWithResult, type Measurement, BLANK_LAB } from '#src/room/activity/activity.ts';
 import { playRound } from '#src/simulator/rounds/lab-round.ts';
 import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
-import { tries } from '../../support/tries.ts';
 import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
 import { resultOf } from '#src/lesson/observer/team-lab-view.ts';
 
@@ -167,8 +166,7 @@ const HEADLINES: { readonly [lab: string]: readonly (readonly [sentence: RegExp,
 
 /** The teacher's page adds simulated students up to this number. */
 const MIN_NODES = 7;
-/** Rounds with 30 take seconds. */
-const SIZES = [1, 2, 5, 12, 30].slice(0, tries(4, 5));
+const SIZES = [1, 2, 5, 12, 30];
 
 const WAYS = ['as usual', 'people decide', 'own code', 'ended early', 'somebody leaves'] as const;
 type Way = (typeof WAYS)[number];
@@ -187,9 +185,6 @@ function played(lab: TeamLab, way: Way, step: number): TeamLab {
 /** Headlines are rounded. */
 const isSame = (said: number, { value, isShare }: Measurement) => Math.abs(said - value) <= (isShare ? 0.0051 : 0.51);
 
-/** CI plays a sample that has every variant, and the long run plays every combination. */
-const EVERY = tries(17, 1);
-
 test.each(TEAM_LABS)('the headline and the table of $name count the same', async ({ name, load }) => {
   const lab: TeamLab = withSystemModels(await load());
   const cases = Object.entries({ [DEFAULT_VARIANT]: {}, ...lab.variants }).flatMap(([variant, some]) =>
@@ -198,7 +193,6 @@ test.each(TEAM_LABS)('the headline and the table of $name count the same', async
   const problems: string[] = [];
   let compared = 0;
   cases.forEach(({ variant, some, size, way }, i) => {
-    if ((i + TEAM_LABS.findIndex((one) => one.name === name)) % EVERY > 0) return;
     const settings = { ...defaultSettings(lab), ...some };
     const { groups } = playRound(played(lab, way, i), settings, i, {
       nodes: Math.max(size, MIN_NODES, sumOf(fixedSizesOf(lab, settings))),

@@ -10,7 +10,6 @@ import { HANDBOOK } from '#src/course/handbook/entries.ts';
 import { COURSE } from '#src/course/bundled-plans.ts';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import firstPuzzle from '#src/course/labs/did-it-arrive/puzzle.ts';
-import { PLAYS_ALL } from '../../support/tries.ts';
 import { launch, type AnyBrowser, type Tab } from '../../support/tabs/both-browsers.ts';
 import { launchBrowser, launchPersistent } from '../../support/browsers/browser.ts';
 import { guideOf, learnLab, playAlong } from '../../support/tabs/taught-plan.ts';
@@ -81,7 +80,7 @@ const whole = (tab: Tab, nodes: number) => until(() => isWhole(tab, nodes), { wh
 
 const start = `document.querySelector('button.main').click()`;
 
-const ENGINES = PLAYS_ALL ? (['Chromium', 'Firefox'] as const) : (['Chromium'] as const);
+const ENGINES = ['Chromium', 'Firefox'] as const;
 
 describe.each(ENGINES)('a class without a server in %s', (name) => {
   let browser: AnyBrowser;
@@ -255,51 +254,49 @@ test('every link works, and so do the addresses that the guide gives for a serve
   expect(deadEnds).toEqual([]);
 });
 
-// It takes too long for CI.
-if (PLAYS_ALL)
-  test('a learner on a phone predicts and plays a lab, and the map knows it after the browser was closed', async () => {
-    const profile = await mkdtemp(join(tmpdir(), 'netsplit-learner-'));
-    const onPhone = async () => {
-      const browser = await launchPersistent(profile);
-      onTestFinished(() => browser.close());
-      const page = await browser.newPage();
-      await page.setViewportSize({ width: 390, height: 844 });
-      await page.goto(address);
-      await page.getByRole('link', { name: LOBBY.startLearning }).click();
-      return page;
-    };
-    onTestFinished(() => rm(profile, { recursive: true, force: true }));
+test('a learner on a phone predicts and plays a lab, and the map knows it after the browser was closed', async () => {
+  const profile = await mkdtemp(join(tmpdir(), 'netsplit-learner-'));
+  const onPhone = async () => {
+    const browser = await launchPersistent(profile);
+    onTestFinished(() => browser.close());
+    const page = await browser.newPage();
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(address);
+    await page.getByRole('link', { name: LOBBY.startLearning }).click();
+    return page;
+  };
+  onTestFinished(() => rm(profile, { recursive: true, force: true }));
 
-    const first = await onPhone();
-    await sees(first, 'course-progress', 0, COURSE.steps.length);
-    // The course's first labs have no puzzles.
-    await first
-      .getByRole('link', { name: labTitle('did-it-arrive') })
-      .first()
-      .click();
-    await learnLab(first);
-    expect(await first.evaluate('netsplit.peers().length')).toBe(CLASS);
-    const { answers, chosen, result } = (await first.evaluate(() => window.netsplit!.lab.state()))!;
-    expect(chosen).toBe(answers[0]);
-    expect(result).toContain(`${CLASS} of you wanted`);
-    await sees(first, 'own-answer', chosen!);
-    await first.getByRole('button', { name: LEARN.playAgain }).click();
-    await sees(first, 'own-role');
-    const stop = playAlong(first);
-    await guideOf(first).getByRole('button', { name: LEARN.toPuzzle }).click({ timeout: 60_000 }).finally(stop);
-    await words(first, firstPuzzle.goal).waitFor();
-    await first.context().close();
+  const first = await onPhone();
+  await sees(first, 'course-progress', 0, COURSE.steps.length);
+  // The course's first labs have no puzzles.
+  await first
+    .getByRole('link', { name: labTitle('did-it-arrive') })
+    .first()
+    .click();
+  await learnLab(first);
+  expect(await first.evaluate('netsplit.peers().length')).toBe(CLASS);
+  const { answers, chosen, result } = (await first.evaluate(() => window.netsplit!.lab.state()))!;
+  expect(chosen).toBe(answers[0]);
+  expect(result).toContain(`${CLASS} of you wanted`);
+  await sees(first, 'own-answer', chosen!);
+  await first.getByRole('button', { name: LEARN.playAgain }).click();
+  await sees(first, 'own-role');
+  const stop = playAlong(first);
+  await guideOf(first).getByRole('button', { name: LEARN.toPuzzle }).click({ timeout: 60_000 }).finally(stop);
+  await words(first, firstPuzzle.goal).waitFor();
+  await first.context().close();
 
-    const second = await onPhone();
-    await second.getByRole('link', { name: LEARN.done(labTitle('did-it-arrive')) }).waitFor();
-    await second.getByRole('link', { name: LEARN.goOnWith(labTitle('spread-the-news')) }).waitFor();
-    await second.evaluate(() => localStorage.setItem('netsplit.done.lab:spread-the-news', 'yes'));
-    await second.reload();
-    await second.getByRole('link', { name: LEARN.goOnWith(labTitle('who-knew-what')) }).waitFor();
-    await second.getByRole('button', { name: LEARN.forget }).click();
-    await second.getByRole('button', { name: LEARN.confirmForgetting }).click();
-    await sees(second, 'course-progress', 0, COURSE.steps.length);
-  });
+  const second = await onPhone();
+  await second.getByRole('link', { name: LEARN.done(labTitle('did-it-arrive')) }).waitFor();
+  await second.getByRole('link', { name: LEARN.goOnWith(labTitle('spread-the-news')) }).waitFor();
+  await second.evaluate(() => localStorage.setItem('netsplit.done.lab:spread-the-news', 'yes'));
+  await second.reload();
+  await second.getByRole('link', { name: LEARN.goOnWith(labTitle('who-knew-what')) }).waitFor();
+  await second.getByRole('button', { name: LEARN.forget }).click();
+  await second.getByRole('button', { name: LEARN.confirmForgetting }).click();
+  await sees(second, 'course-progress', 0, COURSE.steps.length);
+});
 
 test('after ‘Back’, it starts again', async () => {
   // Outside tests, browsers keep the page that you leave, and show it again as it was.

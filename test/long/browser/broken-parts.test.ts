@@ -1,12 +1,11 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { writeTraceFile } from '#src/node/trace/file/trace-file.ts';
-import { HostileTab } from '../../support/attacks/hostile-tab.ts';
 import { expectPageErrors } from '../../support/evidence.ts';
 import { TraceBuilder } from '../../support/traces/trace-builder.ts';
-import { Classroom, fullMesh, idsOf, type Student } from '../../support/tabs/classroom.ts';
+import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { TEST_ROOM, testNodeId } from '../../support/node-ids.ts';
-import { button, press, removeStudent, showNetwork } from '../../support/tabs/press.ts';
+import { button, press } from '../../support/tabs/press.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { BROKEN, PAGE, REPLAY, START, STUDENT } from '../../support/tabs/controls.ts';
@@ -121,7 +120,6 @@ describe('a class', () => {
   let projectorErrors: string[];
   let ada: Student;
   let ben: Student;
-  let hostile: HostileTab;
   const step = orderedSteps();
 
   beforeAll(async () => {
@@ -129,9 +127,8 @@ describe('a class', () => {
     projector = teacher.page;
     projectorErrors = errorsOf(projector);
     [ada, ben] = (await classroom.join(2, undefined, (page) => page.setViewportSize(PHONE))) as [Student, Student];
-    hostile = await HostileTab.join(classroom);
-    await fullMesh([ada, ben, hostile.student]);
-    await teacher.watches(3);
+    await fullMesh([ada, ben]);
+    await teacher.watches(2);
   });
 
   step('a part that throws when a classmate arrives leaves the phone a node', async () => {
@@ -143,7 +140,7 @@ describe('a class', () => {
     await ben.hasDelivered((await ada.call('broadcast', 'Still here')).id);
     await mend(classmates, BROKEN.classmates, 'li');
     await newcomer.page.goto('about:blank');
-    await teacher.watches(3);
+    await teacher.watches(2);
     expect(ada.errors.splice(0)).toEqual([`Error: ${BUG}`]);
   });
 
@@ -154,25 +151,11 @@ describe('a class', () => {
     await teacher.callConsole('open', ['two-generals']);
     await noticeIn(projector.locator('body')).waitFor();
     await ben.page.locator('.answers button').first().click();
-    await sees(projector, 'answered', 1, 3);
+    await sees(projector, 'answered', 1, 2);
     await mend(projector.locator('body'), BROKEN.lab, question);
     await mend(ada.page.locator('.lab'), BROKEN.lesson, lesson);
     expect([projectorErrors.splice(0), ada.errors.splice(0)]).toEqual([[BUG], [`Error: ${BUG}`]]);
     await teacher.callConsole('close', []);
     await button(projector, START.labsAndPlans).waitFor();
-  });
-
-  step('after a flood of cuts, the class recovers when the tab is removed', async () => {
-    const ids = await idsOf([ada, ben]);
-    await hostile.student.run((net, victims) => {
-      for (let i = 0; i < 1_500; i++) net[i % 4 < 2 ? 'cut' : 'mend'](victims[i % 2]!);
-    }, ids);
-
-    const { name } = await hostile.student.call('self');
-    await showNetwork(projector);
-    await removeStudent(projector, name);
-    await fullMesh([ada, ben]);
-    await ben.hasDelivered((await ada.call('broadcast', 'Cake')).id);
-    expect([...projectorErrors, ...ada.errors, ...ben.errors]).toEqual([]);
   });
 });

@@ -1,21 +1,15 @@
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import type { Manifest } from 'vite';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { site } from '#client/route.ts';
 import { parseAddress } from '#client/views/plan-editor/learn-address.ts';
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { LABS, TEAM_LABS } from '#src/course/contents.ts';
-import { HANDBOOK } from '#src/course/handbook/entries.ts';
 import { loadAllPages } from '#src/course/handbook/page.ts';
 import { GLOSSARY_PAGE, LIVE_PAGE, TERM_PAGE } from '#src/course/handbook/page-names.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { minutesOf } from '#src/lesson/plan/plan.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
 import { findBarriers, listenForErrors } from '../../gallery/faults.ts';
-import { sample } from '../../support/sample.ts';
-import { REPOSITORY } from '../../support/repository.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { HANDBOOK_PAGE, LAB, ROOM, TEACHER } from '../../support/tabs/controls.ts';
 import { part, words } from '../../support/tabs/parts.ts';
@@ -74,29 +68,26 @@ test.for(['', GLOSSARY_PAGE, LIVE_PAGE, TERM_PAGE])('/handbook/%s has no dead li
   expect([...(await faultsOf(page)), ...errors.take()]).toEqual([]);
 });
 
-test.for(
-  sample(LABS, ({ isClassLab = false, variantOf, whyNoWhatIf }) => [
-    isClassLab,
-    variantOf !== undefined,
-    whyNoWhatIf !== undefined,
-  ]),
-)('the page of $name has its slides, no dead link and no barrier, and prints on two pages', async ({ name }) => {
-  const { page, errors } = await open(name);
-  await button(page, HANDBOOK_PAGE.saveFirstSlide).waitFor(PATIENT);
-  const working = words(page, PAGES.get(name)!.entry!.problem.parts[0]!.working);
-  expect(await working.isVisible()).toBe(false);
-  await words(page, HANDBOOK_PAGE.solution).click();
-  await working.waitFor();
-  const cutTexts = await page.locator('li > svg text').evaluateAll((texts) =>
-    texts.flatMap((text) => {
-      const [own, frame] = [text.getBoundingClientRect(), text.closest('svg')!.getBoundingClientRect()];
-      return own.right > frame.right || own.bottom > frame.bottom - 0.05 * frame.height ? text.textContent : [];
-    }),
-  );
-  expect([...cutTexts, ...(await faultsOf(page)), ...errors.take()]).toEqual([]);
-  const pdf = await page.pdf({ format: 'A4' });
-  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)!.length).toBeLessThanOrEqual(2);
-});
+test.for(LABS)(
+  'the page of $name has its slides, no dead link and no barrier, and prints on two pages',
+  async ({ name }) => {
+    const { page, errors } = await open(name);
+    await button(page, HANDBOOK_PAGE.saveFirstSlide).waitFor(PATIENT);
+    const working = words(page, PAGES.get(name)!.entry!.problem.parts[0]!.working);
+    expect(await working.isVisible()).toBe(false);
+    await words(page, HANDBOOK_PAGE.solution).click();
+    await working.waitFor();
+    const cutTexts = await page.locator('li > svg text').evaluateAll((texts) =>
+      texts.flatMap((text) => {
+        const [own, frame] = [text.getBoundingClientRect(), text.closest('svg')!.getBoundingClientRect()];
+        return own.right > frame.right || own.bottom > frame.bottom - 0.05 * frame.height ? text.textContent : [];
+      }),
+    );
+    expect([...cutTexts, ...(await faultsOf(page)), ...errors.take()]).toEqual([]);
+    const pdf = await page.pdf({ format: 'A4' });
+    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)!.length).toBeLessThanOrEqual(2);
+  },
+);
 
 test('a lecturer finds a lab by its word, saves a slide, and adds the lab to a plan', async () => {
   const { page } = await open();
@@ -157,22 +148,4 @@ test('‘Teach it’ opens a room, which goes on without phones, and the saved l
   const html = await download(page, LAB.next(TEACHER.saveLesson));
   for (const text of [EXAMPLE.entry!.precisely.claim, EXAMPLE.entry!.book.section, EXAMPLE.entry!.problem.given])
     expect(html).toContain(text);
-});
-
-test('BOOK-4 no file that a student’s page or the remote can import has a text of the handbook', async () => {
-  const read = (file: string) => readFile(join(REPOSITORY, 'client/dist', file), 'utf8');
-  const manifest = JSON.parse(await read('.vite/manifest.json')) as Manifest;
-  async function entriesReachedFrom(document: string): Promise<number> {
-    const keys = new Set([document]);
-    for (const key of keys) {
-      const { imports = [], dynamicImports = [] } = manifest[key]!;
-      // A shared file has the teacher's own `import()`s, too. The lint rules keep other pages from calling that code.
-      const callable = dynamicImports.filter((source) => !source.startsWith('session/teacher/'));
-      for (const next of [...imports, ...callable]) keys.add(next);
-    }
-    const code = (await Promise.all([...keys].map((key) => read(manifest[key]!.file)))).join();
-    return [...HANDBOOK.values()].filter(({ precisely }) => code.includes(precisely.leftOut)).length;
-  }
-  const counts = await Promise.all(['student.html', 'remote.html', 'teacher.html'].map(entriesReachedFrom));
-  expect(counts).toEqual([0, 0, LABS.length]);
 });

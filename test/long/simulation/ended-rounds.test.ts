@@ -1,6 +1,4 @@
 import { afterAll, expect, test } from 'vitest';
-import { DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
-import { sample } from '../../support/sample.ts';
 import { endEverywhere, type Plan } from '../../support/simulated/ended-rounds.ts';
 import { LAB_VARIANTS } from '../../support/simulated/lab-variants.ts';
 
@@ -21,7 +19,7 @@ afterAll(() => console.table(total));
 
 const ROUNDS = LAB_VARIANTS.flatMap(({ name, variant }) => CLASSES.map((plan) => ({ name, variant, ...plan })));
 
-test.for(sample(ROUNDS, ({ name, variant, seed }) => [name, variant === DEFAULT_VARIANT, seed]))(
+test.for(ROUNDS)(
   '$name, $variant, class $seed: no page throws or shows a hole, whenever the round ends, and whoever has left',
   async ({ name, ...plan }) => {
     const { problems, endings, pictures } = await endEverywhere(name, plan);
