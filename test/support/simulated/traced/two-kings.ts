@@ -7,10 +7,12 @@ export default {
     [
       /^N of N/,
       (numbers, [id]) => {
-        const old = players[0]!.reported.firstLeader;
-        const cutOff = new Set(
-          messages.flatMap(({ from, to, arrivesAt }) => (from === old && arrivesAt === null ? (to as string) : [])),
-        );
+        const lost = messages.filter(({ arrivesAt }) => arrivesAt === null);
+        const acrossFrom = (ids: readonly unknown[]): string[] =>
+          lost.flatMap(({ from, to }) => (ids.includes(from) ? to : ids.includes(to) ? from : []));
+        // The old leader may have sent nothing to a node on the other side, so the losses of its own side count, too.
+        const oldSide = acrossFrom(acrossFrom([players[0]!.reported.firstLeader]));
+        const cutOff = new Set(acrossFrom(oldSide));
         return are(cutOff.has(id!) ? cutOff.size : players.length - cutOff.size, players.length)(numbers);
       },
     ],
