@@ -55,7 +55,7 @@ export const SUBJECT_PIECES: readonly Piece[] = [
   ]),
   piece('scenarios', 'every protocol, in 200 faulty runs of the simulator', ['slow/simulation/scenarios.']),
   piece('mutants', 'that the checks find deliberate bugs', ['long/mutants/']),
-  piece('simulator', 'the checkers, the puzzles, ‘What if?’ and `npm run sim`', [
+  piece('simulator', 'the checkers, the search for moves, ‘What if?’ and `npm run sim`', [
     'quick/src/simulator/',
     'slow/src/simulator/',
     'long/simulation/sim-command.',
@@ -95,7 +95,10 @@ export const SUBJECT_PIECES: readonly Piece[] = [
     'long/class/hall.',
     'long/browser/class-labs.',
   ]),
-  piece('plans', 'every bundled plan', ['long/class/bundled-plans.', 'long/browser/bundled-plans.']),
+  piece('plans', 'every bundled plan, with 28 students', ['long/class/bundled-plans.']),
+  piece('puzzles', 'the puzzles and examples of the plans, in a class and on your own', [
+    'long/browser/bundled-plans.',
+  ]),
   piece('lab-kit', 'what all labs share. Their own cases are in their own pieces', [
     'slow/class/hiding.',
     'slow/client/session/teacher/hostile-reports.',
