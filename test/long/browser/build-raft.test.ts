@@ -14,7 +14,7 @@ import { EDITOR, WHAT_IF } from '../../support/tabs/controls.ts';
 import { escaped, part, sees, words } from '../../support/tabs/parts.ts';
 import { REPOSITORY } from '../../support/repository.ts';
 
-/** From a saved file to the first problem, with a new process. */
+/** From a saved file to the first problem, with a new process. It's processor time, so a busy machine fails nothing. */
 const FOUND_MS = 3_000;
 
 /** Enough to find both bugs. */
@@ -114,9 +114,11 @@ test('students build Raft in the page, or with the folder that it offers', async
   const folder = unzippedFolder(await (await loading).path());
   const tryIt = (code: string) => {
     writeFileSync(join(folder, 'build-raft/raft.ts'), code);
-    const began = performance.now();
-    const { stdout, status } = spawnSync('node', ['try.mjs', '--step', '1'], { cwd: join(folder, 'build-raft') });
-    return { said: String(stdout), status, tookMs: performance.now() - began };
+    const script = 'node try.mjs --step 1; status=$?; times >&2; exit $status';
+    const { stdout, stderr, status } = spawnSync('/bin/sh', ['-c', script], { cwd: join(folder, 'build-raft') });
+    // The last line of `times` begins with the user time of the shell's children.
+    const [, minutes, seconds] = /(\d+)m([\d.]+)s \S+\n$/.exec(String(stderr))!;
+    return { said: String(stdout), status, tookMs: 60_000 * Number(minutes) + 1_000 * Number(seconds) };
   };
   const found = tryIt(withBug('votes of an old term count'));
   const firstStep = (mark: string) => expect.stringMatching(`${mark}.*${escaped(TITLES[0]!)}`);

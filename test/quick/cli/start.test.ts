@@ -77,14 +77,15 @@ test('SIG-60 killed in the middle of changes, it comes back with every one that 
     };
     expect(verdict(await teacher.ask('remove', { ids: [b.id] }))).toBe('ok');
     // The server is killed before it answers the last ones.
-    for (let i = 0; i < UNANSWERED; i++) change().catch(() => undefined);
+    let waitingCount = UNANSWERED;
+    for (let i = 0; i < UNANSWERED; i++) change().catch(() => waitingCount--);
     // It counts changes, not messages: one message may bring ten, and a tab may only make 60 in a burst.
     while (a.roomState.version < 15 + 5 * incarnation) await a.next('network');
+    expect(waitingCount, 'changes that wait for a reply').toBeGreaterThan(0);
     await server.restart();
 
     const entered = await tab(at).enter(code, { role: 'observer', key });
     if (!entered.ok) expect.fail(entered.refusal.code);
-    expect(sent).toBeGreaterThan(acknowledged.name);
     expect(Number(entered.room.name)).toBeGreaterThanOrEqual(acknowledged.name);
     const told = Math.max(acknowledged.version, a.roomState.version);
     expect(entered.roomState.version).toBeGreaterThanOrEqual(told);
