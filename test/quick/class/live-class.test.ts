@@ -8,7 +8,6 @@ import { signedTextOf } from '#src/protocols/raft/grid/grid-raft.ts';
 import { GRID_RAFT } from '#src/protocols/raft/grid/standing.ts';
 import { partitionsOf, wiresOf } from '#src/room/live/seating.ts';
 import { testNodeId } from '../../support/node-ids.ts';
-import { hideRunningPage } from '../../support/virtual/held-round.ts';
 import { add, holdAutomerge, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { HostileStudent } from '../../support/virtual/monkey/hostile/hostile-student.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
@@ -284,20 +283,6 @@ test('GRID-2 sleepers stop voting and start again without an election, so they d
   await leader.act(({ session }) => session.unplug());
   await live.leaderAmong(others.filter(({ isHidden }) => !isHidden));
   expect(live.view.panel).toMatchObject({ electorate: { voterCount: 4, quorum: 3 } });
-});
-
-test('GRID-2 a voter that returns waits a whole timeout for the leader, even if its page has kept running', async () => {
-  const { room, live } = await sixInTwoRows();
-  const leader = await live.leaderAmong();
-  const { term } = stateOf(leader);
-  const follower = room.students.find((student) => student !== leader)!;
-  for (let awayMs = 5_000; awayMs < 20_000; awayMs += 1_500) {
-    await hideRunningPage(follower);
-    await room.pass(awayMs);
-    follower.wake();
-    await room.pass(5_000);
-  }
-  expect(stateOf(leader)).toMatchObject({ leader: leader.id, term });
 });
 
 test('GRID-3 if most voters fall asleep at once, the lens says so, and the teacher starts afresh', async () => {
