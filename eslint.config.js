@@ -37,6 +37,15 @@ const SPREAD_LITERAL = {
   message: 'Write these properties out.',
 };
 
+/** JavaScript has no private constructors, so those keep TypeScript's keyword. */
+const PRIVATE_KEYWORD = {
+  selector: ':matches(PropertyDefinition, MethodDefinition)[accessibility="private"]:not([kind="constructor"])',
+  message: 'Make it private with #, which also holds at run time.',
+};
+
+/** A later `no-restricted-syntax` replaces an earlier one, so each begins with these. */
+const EVERYWHERE = [SPREAD_LITERAL, PRIVATE_KEYWORD];
+
 /** Svelte builds a `then` branch in a promise's callback, so no boundary around the block sees it throw. */
 const UNGUARDED_THEN = {
   selector: 'SvelteAwaitThenBlock:not(:has(> SvelteElement[name.name="Boundary"]))',
@@ -92,7 +101,7 @@ export default defineConfig(
       'no-debugger': 'error',
       'no-else-return': 'error',
       'no-fallthrough': 'error',
-      'no-restricted-syntax': ['error', SPREAD_LITERAL],
+      'no-restricted-syntax': ['error', ...EVERYWHERE],
       'no-self-compare': 'error',
       'no-unmodified-loop-condition': 'error',
       'no-useless-return': 'error',
@@ -132,7 +141,7 @@ export default defineConfig(
   },
   {
     files: ['client/**/*.svelte'],
-    rules: { 'no-restricted-syntax': ['error', SPREAD_LITERAL, UNGUARDED_THEN, ...TOO_NEW_CSS] },
+    rules: { 'no-restricted-syntax': ['error', ...EVERYWHERE, UNGUARDED_THEN, ...TOO_NEW_CSS] },
   },
   {
     // What runs in a browser uses nothing that one in the `browserslist` lacks. This plugin can't see methods, such as a
@@ -145,7 +154,7 @@ export default defineConfig(
   },
   {
     files: ['src/**/*.ts'],
-    rules: { 'no-restricted-syntax': ['error', SPREAD_LITERAL, LOOKBEHIND] },
+    rules: { 'no-restricted-syntax': ['error', ...EVERYWHERE, LOOKBEHIND] },
   },
   {
     // A seed must give the same run everywhere, so the core knows neither the time nor the machine.
@@ -165,7 +174,7 @@ export default defineConfig(
     rules: {
       'no-restricted-syntax': [
         'error',
-        SPREAD_LITERAL,
+        ...EVERYWHERE,
         LOOKBEHIND,
         {
           selector: 'VariableDeclarator[id.name="story"] > ArrowFunctionExpression:not([returnType])',
@@ -177,7 +186,7 @@ export default defineConfig(
   {
     files: ['test/**/*.ts'],
     ignores: ['test/support/tabs/parts.ts', 'test/quick/{src,client,signaling,cli,class}/**'],
-    rules: { 'no-restricted-syntax': ['error', SPREAD_LITERAL, ...QUOTED_PAGES] },
+    rules: { 'no-restricted-syntax': ['error', ...EVERYWHERE, ...QUOTED_PAGES] },
   },
   {
     // They talk to the person who started them.

@@ -41,32 +41,32 @@ export class Cluster<Protocols> {
   readonly time = new VirtualTime();
   readonly random: Random;
   readonly members: readonly Machine<Protocols>[];
-  private readonly network: MemoryNetwork;
-  private readonly options: ClusterOptions<Protocols>;
+  readonly #network: MemoryNetwork;
+  readonly #options: ClusterOptions<Protocols>;
   /** The links that were opened with `link`, by `linkKey`. A restarted node gets its links back. */
-  private readonly links = new Map<string, readonly [number, number]>();
-  private readonly wantedLinks: SimulatedLinks;
-  private rulesVersion = 0;
+  readonly #links = new Map<string, readonly [number, number]>();
+  readonly #wantedLinks: SimulatedLinks;
+  #rulesVersion = 0;
 
   constructor(options: ClusterOptions<Protocols>) {
-    this.options = options;
+    this.#options = options;
     this.random = new Random(options.seed);
-    this.network = new MemoryNetwork(this.time, options.delay, this.random.fork('network'), options.steer);
+    this.#network = new MemoryNetwork(this.time, options.delay, this.random.fork('network'), options.steer);
     const random = this.random.fork('wanted links');
-    this.wantedLinks = new SimulatedLinks(this.network, this.time, random, options.connectingMs);
-    this.members = Array.from({ length: options.nodes }, (_, index) => this.createMachine(index));
+    this.#wantedLinks = new SimulatedLinks(this.#network, this.time, random, options.connectingMs);
+    this.members = Array.from({ length: options.nodes }, (_, index) => this.#createMachine(index));
     for (const machine of this.members) machine.start();
   }
 
   /** Opens a link. Its two nodes are notified once virtual time advances. */
   link(a: number, b: number): void {
-    this.links.set(linkKey(a, b), [a, b]);
-    this.network.connect(this.members[a]!.transport, this.members[b]!.transport);
+    this.#links.set(linkKey(a, b), [a, b]);
+    this.#network.connect(this.members[a]!.transport, this.members[b]!.transport);
   }
 
   unlink(a: number, b: number, reason = 'cut'): void {
-    this.links.delete(linkKey(a, b));
-    this.network.disconnect(this.members[a]!.transport, this.members[b]!.transport, reason);
+    this.#links.delete(linkKey(a, b));
+    this.#network.disconnect(this.members[a]!.transport, this.members[b]!.transport, reason);
   }
 
   /** Opens a link between every two nodes, and notifies them at once. */
@@ -77,29 +77,29 @@ export class Cluster<Protocols> {
 
   /** Replaces the faults on the links, such as loss, delay and partitions. */
   setRules(rules: readonly LinkRule[]): void {
-    this.rulesVersion += 1;
-    this.network.setRules({ version: this.rulesVersion, rules });
+    this.#rulesVersion += 1;
+    this.#network.setRules({ version: this.#rulesVersion, rules });
   }
 
   /** Restarts a node, with the links that it had before its crash. */
   restart(index: number, keepDisk: boolean): void {
     if (!this.members[index]!.restart(keepDisk)) return;
-    for (const [a, b] of this.links.values()) if (a === index || b === index) this.link(a, b);
+    for (const [a, b] of this.#links.values()) if (a === index || b === index) this.link(a, b);
   }
 
-  private createMachine(index: number): Machine<Protocols> {
-    const { protocols, maxWriteMs = null, trace = null } = this.options;
+  #createMachine(index: number): Machine<Protocols> {
+    const { protocols, maxWriteMs = null, trace = null } = this.#options;
     const random = this.random.fork(`node ${index}`);
     const id =
-      this.options.ids?.[index] ?? makeNodeId(Uint8Array.from({ length: NODE_ID_BYTES }, () => random.below(256)));
-    const machine: Machine<Protocols> = new Machine<Protocols>(this.network.transport(id), this.time, random, {
-      protocols: (node, incarnation) => protocols(node, incarnation, index, this.wantedLinks.linkControlFor(id)),
+      this.#options.ids?.[index] ?? makeNodeId(Uint8Array.from({ length: NODE_ID_BYTES }, () => random.below(256)));
+    const machine: Machine<Protocols> = new Machine<Protocols>(this.#network.transport(id), this.time, random, {
+      protocols: (node, incarnation) => protocols(node, incarnation, index, this.#wantedLinks.linkControlFor(id)),
       maxWriteMs,
       trace,
-      onLinkDown: (neighbour) => this.wantedLinks.onLinkDown(id, neighbour),
-      onCrash: () => this.wantedLinks.onCrash(id),
+      onLinkDown: (neighbour) => this.#wantedLinks.onLinkDown(id, neighbour),
+      onCrash: () => this.#wantedLinks.onCrash(id),
     });
-    this.wantedLinks.addMachine(machine);
+    this.#wantedLinks.addMachine(machine);
     return machine;
   }
 }

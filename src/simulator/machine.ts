@@ -43,39 +43,40 @@ export class Machine<Protocols> {
   /** Whatever `options.protocols` returned for that incarnation. */
   protocols!: Protocols;
   incarnation: Incarnation = 0;
-  private state: 'up' | 'paused' | 'down' = 'down';
-  private readonly time: VirtualTime;
-  private readonly random: Random;
-  private readonly disk: MemoryDisk | undefined;
-  private readonly options: MachineOptions<Protocols>;
-  private cancelWake: Cancel = () => {};
+  #state: 'up' | 'paused' | 'down' = 'down';
+  readonly #time: VirtualTime;
+  readonly #random: Random;
+  readonly #disk: MemoryDisk | undefined;
+  readonly #options: MachineOptions<Protocols>;
+  #cancelWake: Cancel = () => {};
 
   constructor(transport: MemoryTransport, time: VirtualTime, random: Random, options: MachineOptions<Protocols>) {
     const { maxWriteMs } = options;
     this.id = transport.self;
     this.transport = transport;
-    this.time = time;
-    this.random = random;
-    this.options = options;
+    this.#time = time;
+    this.#random = random;
+    this.#options = options;
     this.monotonic = new MonotonicClock(time.now);
     this.wallClock = new WallClock(time.now);
-    this.disk = maxWriteMs === null ? undefined : new MemoryDisk(time, random.fork('disk'), maxWriteMs);
+    this.#disk = maxWriteMs === null ? undefined : new MemoryDisk(time, random.fork('disk'), maxWriteMs);
   }
 
   get isRunning(): boolean {
-    return this.state === 'up';
+    return this.#state === 'up';
   }
 
   get isRunningOrPaused(): boolean {
-    return this.state !== 'down';
+    return this.#state !== 'down';
   }
 
   start(): void {
     this.incarnation += 1;
-    this.state = 'up';
-    const { incarnation, options } = this;
-    const random = incarnation === 1 ? this.random : this.random.fork(`life ${incarnation}`);
-    const node = this.createNode(random);
+    this.#state = 'up';
+    const { incarnation } = this;
+    const options = this.#options;
+    const random = incarnation === 1 ? this.#random : this.#random.fork(`life ${incarnation}`);
+    const node = this.#createNode(random);
     this.node = node;
     // `extend` lets the callback add protocols, even to a running node, and starts them together.
     const addProtocols = () =>
@@ -90,24 +91,24 @@ export class Machine<Protocols> {
   }
 
   pause(): void {
-    if (this.state !== 'up') return;
-    this.state = 'paused';
+    if (this.#state !== 'up') return;
+    this.#state = 'paused';
     this.node.pause();
   }
 
   resume(): void {
-    if (this.state !== 'paused') return;
-    this.state = 'up';
+    if (this.#state !== 'paused') return;
+    this.#state = 'up';
     this.node.resume();
   }
 
   /** Stops the node at once. As with a real crash, its links stay open, so its neighbours aren't notified. */
   crash(): void {
-    if (this.state === 'down') return;
-    this.state = 'down';
+    if (this.#state === 'down') return;
+    this.#state = 'down';
     this.node.crash();
-    this.disk?.crash();
-    this.options.onCrash();
+    this.#disk?.crash();
+    this.#options.onCrash();
   }
 
   /**
@@ -115,8 +116,8 @@ export class Machine<Protocols> {
    * and returns false, unless the node has crashed.
    */
   restart(keepDisk: boolean): boolean {
-    if (this.state !== 'down') return false;
-    if (!keepDisk) this.disk?.wipe();
+    if (this.#state !== 'down') return false;
+    if (!keepDisk) this.#disk?.wipe();
     this.transport.stop();
     this.start();
     return true;
@@ -126,12 +127,14 @@ export class Machine<Protocols> {
   drift(ppm: number): void {
     this.monotonic.setRatePpm(ppm);
     this.wallClock.setDriftPpm(ppm);
-    if (this.state === 'up') this.node.wake();
+    if (this.#state === 'up') this.node.wake();
   }
 
-  private createNode(random: Random): Node {
-    const { time, monotonic, transport, disk } = this;
-    this.cancelWake();
+  #createNode(random: Random): Node {
+    const { monotonic, transport } = this;
+    const time = this.#time;
+    const disk = this.#disk;
+    this.#cancelWake();
     const node: Node = new Node({
       transport,
       incarnation: this.incarnation,
@@ -143,13 +146,13 @@ export class Machine<Protocols> {
       trueTime: time.now,
       random: random.next,
       wakeAt: (monotonicDeadline) => {
-        this.cancelWake();
-        this.cancelWake =
+        this.#cancelWake();
+        this.#cancelWake =
           monotonicDeadline === null
             ? () => {}
             : time.cancellableAt(monotonic.trueTimeOf(monotonicDeadline), () => node.wake());
       },
-      trace: this.options.trace,
+      trace: this.#options.trace,
       ...(disk && { disk }),
     });
     return node;
@@ -180,54 +183,54 @@ interface PendingWrite {
 
 /** A simulated disk. Writes become durable in order, after a random delay. A crash may lose those that aren't yet. */
 export class MemoryDisk implements Disk {
-  private readonly time: VirtualTime;
-  private readonly random: Random;
-  private readonly maxWriteMs: Milliseconds;
-  private readonly durable = new Map<string, Json>();
-  private pending: PendingWrite[] = [];
+  readonly #time: VirtualTime;
+  readonly #random: Random;
+  readonly #maxWriteMs: Milliseconds;
+  readonly #durable = new Map<string, Json>();
+  #pending: PendingWrite[] = [];
   /** When the last write will be durable. The next write must not overtake it. */
-  private busyUntil: Milliseconds = 0;
+  #busyUntil: Milliseconds = 0;
 
   constructor(time: VirtualTime, random: Random, maxWriteMs: Milliseconds) {
-    this.time = time;
-    this.random = random;
-    this.maxWriteMs = maxWriteMs;
+    this.#time = time;
+    this.#random = random;
+    this.#maxWriteMs = maxWriteMs;
   }
 
   load(): Iterable<readonly [string, Json]> {
-    return [...this.durable].map(([key, value]) => [key, copyJson(value)] as const);
+    return [...this.#durable].map(([key, value]) => [key, copyJson(value)] as const);
   }
 
   write(batch: readonly DiskWrite[], done: () => void): void {
     const write = { batch, done };
-    this.pending.push(write);
-    const durableAt = this.time.now() + this.random.next() * this.maxWriteMs;
-    this.busyUntil = Math.max(this.busyUntil, durableAt);
-    this.time.at(this.busyUntil, () => {
+    this.#pending.push(write);
+    const durableAt = this.#time.now() + this.#random.next() * this.#maxWriteMs;
+    this.#busyUntil = Math.max(this.#busyUntil, durableAt);
+    this.#time.at(this.#busyUntil, () => {
       // After a crash, this write is no longer pending: the crash has kept it or lost it.
-      if (this.pending[0] !== write) return;
-      this.pending.shift();
-      this.apply(batch);
+      if (this.#pending[0] !== write) return;
+      this.#pending.shift();
+      this.#apply(batch);
       done();
     });
   }
 
   /** The oldest pending writes survive, a random number of them. The others are lost. */
   crash(): void {
-    const survivorCount = this.random.below(this.pending.length + 1);
-    for (const { batch } of this.pending.slice(0, survivorCount)) this.apply(batch);
-    this.pending = [];
+    const survivorCount = this.#random.below(this.#pending.length + 1);
+    for (const { batch } of this.#pending.slice(0, survivorCount)) this.#apply(batch);
+    this.#pending = [];
   }
 
   wipe(): void {
-    this.pending = [];
-    this.durable.clear();
+    this.#pending = [];
+    this.#durable.clear();
   }
 
-  private apply(batch: readonly DiskWrite[]): void {
+  #apply(batch: readonly DiskWrite[]): void {
     for (const { key, value } of batch) {
-      if (value === undefined) this.durable.delete(key);
-      else this.durable.set(key, value);
+      if (value === undefined) this.#durable.delete(key);
+      else this.#durable.set(key, value);
     }
   }
 }

@@ -10,20 +10,20 @@ const SECOND_OFFSET_BASIS = 0x9e3779b9;
  * and a variant of it with another start and an extra shift. It isn't cryptographic.
  */
 export class TraceHash {
-  private high = FNV_OFFSET_BASIS;
-  private low = SECOND_OFFSET_BASIS;
+  #high = FNV_OFFSET_BASIS;
+  #low = SECOND_OFFSET_BASIS;
 
   readonly addEvent = (event: TraceEvent): void => this.addText(JSON.stringify(event));
 
   addText(text: string): void {
     for (let i = 0; i < text.length; i++) {
       const code = text.charCodeAt(i);
-      this.high = Math.imul(this.high ^ code, FNV_PRIME);
-      this.low = Math.imul(this.low ^ code, FNV_PRIME) ^ (this.low >>> 15);
+      this.#high = Math.imul(this.#high ^ code, FNV_PRIME);
+      this.#low = Math.imul(this.#low ^ code, FNV_PRIME) ^ (this.#low >>> 15);
     }
   }
 
   get hex(): string {
-    return [this.high, this.low].map((word) => (word >>> 0).toString(16).padStart(8, '0')).join('');
+    return [this.#high, this.#low].map((word) => (word >>> 0).toString(16).padStart(8, '0')).join('');
   }
 }

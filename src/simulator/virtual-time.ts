@@ -10,51 +10,51 @@ export const MAX_CALLS_AT_ONE_INSTANT = 10_000_000;
  * which they were set.
  */
 export class VirtualTime {
-  private readonly queue = new TimerQueue();
-  private time: Milliseconds = 0;
+  readonly #queue = new TimerQueue();
+  #time: Milliseconds = 0;
 
-  readonly now = (): Milliseconds => this.time;
+  readonly now = (): Milliseconds => this.#time;
 
   /** A `time` in the past counts as now. */
   at(time: Milliseconds, callback: () => void): void {
-    this.queue.add(Math.max(time, this.time), callback);
+    this.#queue.add(Math.max(time, this.#time), callback);
   }
 
   cancellableAt(time: Milliseconds, callback: () => void): Cancel {
-    const timer = this.queue.add(Math.max(time, this.time), callback);
-    return () => this.queue.cancel(timer);
+    const timer = this.#queue.add(Math.max(time, this.#time), callback);
+    return () => this.#queue.cancel(timer);
   }
 
   after(delayMs: Milliseconds, callback: () => void): Cancel {
-    return this.cancellableAt(this.time + delayMs, callback);
+    return this.cancellableAt(this.#time + delayMs, callback);
   }
 
   runUntil(end: Milliseconds): void {
-    this.callAllDue(end);
-    this.time = Math.max(this.time, end);
+    this.#callAllDue(end);
+    this.#time = Math.max(this.#time, end);
   }
 
   runFor(durationMs: Milliseconds): void {
-    this.runUntil(this.time + durationMs);
+    this.runUntil(this.#time + durationMs);
   }
 
   /** Runs until no timer is left. Returns false if some remain after `maxMs`, as when a protocol renews its timers. */
   runUntilQuiet(maxMs: Milliseconds): boolean {
-    const end = this.time + maxMs;
-    this.callAllDue(end);
-    if (this.queue.size === 0) return true;
-    this.time = end;
+    const end = this.#time + maxMs;
+    this.#callAllDue(end);
+    if (this.#queue.size === 0) return true;
+    this.#time = end;
     return false;
   }
 
-  private callAllDue(end: Milliseconds): void {
+  #callAllDue(end: Milliseconds): void {
     let callsAtThisInstant = 0;
     for (;;) {
-      const timer = this.queue.takeDue(end);
+      const timer = this.#queue.takeDue(end);
       if (timer === undefined) return;
-      callsAtThisInstant = timer.deadline === this.time ? callsAtThisInstant + 1 : 0;
-      if (callsAtThisInstant > MAX_CALLS_AT_ONE_INSTANT) throw new Error(`time stands still at ${this.time} ms`);
-      this.time = timer.deadline;
+      callsAtThisInstant = timer.deadline === this.#time ? callsAtThisInstant + 1 : 0;
+      if (callsAtThisInstant > MAX_CALLS_AT_ONE_INSTANT) throw new Error(`time stands still at ${this.#time} ms`);
+      this.#time = timer.deadline;
       timer.callback();
     }
   }

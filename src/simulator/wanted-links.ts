@@ -16,14 +16,14 @@ const SILENCE_TIMEOUT_MS: Milliseconds = 15_000;
 
 /** Opens and closes simulated links with WebRTC's delays. A link stays open while either end wants it. */
 export class SimulatedLinks {
-  private readonly network: MemoryNetwork;
-  private readonly time: VirtualTime;
-  private readonly random: Random;
-  private readonly connectingMs: ConnectingMs;
-  private readonly machines = new Map<NodeId, Machine<unknown>>();
+  readonly #network: MemoryNetwork;
+  readonly #time: VirtualTime;
+  readonly #random: Random;
+  readonly #connectingMs: ConnectingMs;
+  readonly #machines = new Map<NodeId, Machine<unknown>>();
   /** By node, the neighbours that it has chosen. Null stands for all other nodes. */
-  private readonly wantedNeighbours = new Map<NodeId, ReadonlySet<NodeId> | null>();
-  private readonly everLinkedTo = new Map<NodeId, Set<NodeId>>();
+  readonly #wantedNeighbours = new Map<NodeId, ReadonlySet<NodeId> | null>();
+  readonly #everLinkedTo = new Map<NodeId, Set<NodeId>>();
 
   constructor(
     network: MemoryNetwork,
@@ -31,70 +31,70 @@ export class SimulatedLinks {
     random: Random,
     connectingMs: ConnectingMs = DEFAULT_CONNECTING_MS,
   ) {
-    this.network = network;
-    this.time = time;
-    this.random = random;
-    this.connectingMs = connectingMs;
+    this.#network = network;
+    this.#time = time;
+    this.#random = random;
+    this.#connectingMs = connectingMs;
   }
 
   addMachine(machine: Machine<unknown>): void {
-    this.machines.set(machine.id, machine);
-    this.everLinkedTo.set(machine.id, new Set());
+    this.#machines.set(machine.id, machine);
+    this.#everLinkedTo.set(machine.id, new Set());
   }
 
   /** Lets a node's new incarnation choose its neighbours. What an earlier incarnation wanted is forgotten. */
   linkControlFor(self: NodeId): LinkControl {
-    this.wantedNeighbours.set(self, new Set());
-    const contacts = () => [...this.machines.keys()].filter((id) => id !== self);
+    this.#wantedNeighbours.set(self, new Set());
+    const contacts = () => [...this.#machines.keys()].filter((id) => id !== self);
     return {
-      classSize: () => this.machines.size,
+      classSize: () => this.#machines.size,
       contacts,
       choose: (ids) => {
-        const previousIds = this.wantedNeighbours.get(self)!;
-        this.wantedNeighbours.set(self, ids);
+        const previousIds = this.#wantedNeighbours.get(self)!;
+        this.#wantedNeighbours.set(self, ids);
         for (const id of contacts()) {
           const [wasWanted, isWanted] = [previousIds, ids].map((chosen) => chosen === null || chosen.has(id));
-          if (isWanted && !wasWanted) this.connectSoon(self, id);
-          if (wasWanted && !isWanted && !this.wants(id, self)) this.disconnect(self, id, 'unwanted');
+          if (isWanted && !wasWanted) this.#connectSoon(self, id);
+          if (wasWanted && !isWanted && !this.#wants(id, self)) this.#disconnect(self, id, 'unwanted');
         }
       },
     };
   }
 
   onLinkDown(self: NodeId, other: NodeId): void {
-    if (this.wants(self, other)) this.connectSoon(self, other);
+    if (this.#wants(self, other)) this.#connectSoon(self, other);
   }
 
   /** A crashed node's links only close when the other ends give up, after `SILENCE_TIMEOUT_MS`. */
   onCrash(self: NodeId): void {
-    const machine = this.machines.get(self)!;
+    const machine = this.#machines.get(self)!;
     const { incarnation } = machine;
-    for (const other of this.everLinkedTo.get(self)!) {
-      this.time.after(SILENCE_TIMEOUT_MS, () => {
-        if (!machine.isRunningOrPaused && machine.incarnation === incarnation) this.disconnect(self, other, 'failed');
+    for (const other of this.#everLinkedTo.get(self)!) {
+      this.#time.after(SILENCE_TIMEOUT_MS, () => {
+        if (!machine.isRunningOrPaused && machine.incarnation === incarnation) this.#disconnect(self, other, 'failed');
       });
     }
   }
 
-  private wants(self: NodeId, other: NodeId): boolean {
-    const wanted = this.wantedNeighbours.get(self);
-    return this.machines.get(self)!.isRunningOrPaused && (wanted === null || wanted?.has(other) === true);
+  #wants(self: NodeId, other: NodeId): boolean {
+    const wanted = this.#wantedNeighbours.get(self);
+    return this.#machines.get(self)!.isRunningOrPaused && (wanted === null || wanted?.has(other) === true);
   }
 
-  private connectSoon(self: NodeId, other: NodeId): void {
-    const [minMs, maxMs] = this.connectingMs;
-    this.time.after(minMs + (maxMs - minMs) * this.random.next(), () => {
-      if (!this.wants(self, other)) return;
-      const [a, b] = [this.machines.get(self)!, this.machines.get(other)!];
+  #connectSoon(self: NodeId, other: NodeId): void {
+    const [minMs, maxMs] = this.#connectingMs;
+    this.#time.after(minMs + (maxMs - minMs) * this.#random.next(), () => {
+      if (!this.#wants(self, other)) return;
+      const [a, b] = [this.#machines.get(self)!, this.#machines.get(other)!];
       // A node that is paused, crashed or cut off doesn't answer, so the attempt is repeated.
-      if (!b.isRunning || !this.network.connect(a.transport, b.transport)) return this.connectSoon(self, other);
-      this.everLinkedTo.get(self)!.add(other);
-      this.everLinkedTo.get(other)!.add(self);
+      if (!b.isRunning || !this.#network.connect(a.transport, b.transport)) return this.#connectSoon(self, other);
+      this.#everLinkedTo.get(self)!.add(other);
+      this.#everLinkedTo.get(other)!.add(self);
     });
   }
 
-  private disconnect(self: NodeId, other: NodeId, reason: string): void {
-    const [a, b] = [this.machines.get(self)!, this.machines.get(other)!];
-    this.network.disconnect(a.transport, b.transport, reason);
+  #disconnect(self: NodeId, other: NodeId, reason: string): void {
+    const [a, b] = [this.#machines.get(self)!, this.#machines.get(other)!];
+    this.#network.disconnect(a.transport, b.transport, reason);
   }
 }

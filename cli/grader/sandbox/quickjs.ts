@@ -48,10 +48,10 @@ export class GuestError extends Error {
  * copying a snapshot back makes it forget everything since, much faster than loading the code again.
  */
 export class QuickJsEngine {
-  private readonly memory: Buffer;
-  private readonly context: QuickJSContext;
-  private receiveFunction: QuickJSHandle | null = null;
-  private snapshot: readonly { readonly offset: number; readonly bytes: Uint8Array }[] = [];
+  readonly #memory: Buffer;
+  readonly #context: QuickJSContext;
+  #receiveFunction: QuickJSHandle | null = null;
+  #snapshot: readonly { readonly offset: number; readonly bytes: Uint8Array }[] = [];
 
   static async create(host: EngineHost): Promise<QuickJsEngine> {
     const pageCount = (MAX_MEMORY_MB * 2 ** 20) / WASM_PAGE_BYTES;
@@ -73,13 +73,13 @@ export class QuickJsEngine {
   }
 
   private constructor(memory: Buffer, context: QuickJSContext) {
-    this.memory = memory;
-    this.context = context;
+    this.#memory = memory;
+    this.#context = context;
   }
 
   /** @param file the script's name in stack traces */
   evaluate(script: string, file: string): void {
-    this.unwrap(this.context.evalCode(script, file, { type: 'global' })).dispose();
+    this.#unwrap(this.#context.evalCode(script, file, { type: 'global' })).dispose();
   }
 
   /**
@@ -87,12 +87,12 @@ export class QuickJsEngine {
    * it keeps survives a restore.
    */
   call(text: string): string {
-    const { context } = this;
-    const receiveFunction = (this.receiveFunction ??= context.getProp(context.global, 'receive'));
+    const context = this.#context;
+    const receiveFunction = (this.#receiveFunction ??= context.getProp(context.global, 'receive'));
     const result = context
       .newString(text)
       .consume((argument) => context.callFunction(receiveFunction, context.undefined, argument));
-    return this.unwrap(result).consume(context.getString);
+    return this.#unwrap(result).consume(context.getString);
   }
 
   /**
@@ -100,7 +100,7 @@ export class QuickJsEngine {
    * where it begins are left out, and so are those after the heap.
    */
   takeSnapshot(): void {
-    const { memory } = this;
+    const memory = this.#memory;
     const isBlank = Array.from({ length: memory.length / WASM_PAGE_BYTES }, (_, page) =>
       BLANK_PAGE.equals(memory.subarray(page * WASM_PAGE_BYTES, (page + 1) * WASM_PAGE_BYTES)),
     );
@@ -109,16 +109,16 @@ export class QuickJsEngine {
       bytes: Uint8Array.from(memory.subarray(firstPage * WASM_PAGE_BYTES, endPage * WASM_PAGE_BYTES)),
     });
     const stackPage = isBlank.indexOf(true);
-    this.snapshot = [copy(0, stackPage), copy(isBlank.indexOf(false, stackPage), isBlank.lastIndexOf(false) + 1)];
+    this.#snapshot = [copy(0, stackPage), copy(isBlank.indexOf(false, stackPage), isBlank.lastIndexOf(false) + 1)];
   }
 
   /** No call may be under way. */
   restoreSnapshot(): void {
-    for (const { offset, bytes } of this.snapshot) this.memory.set(bytes, offset);
+    for (const { offset, bytes } of this.#snapshot) this.#memory.set(bytes, offset);
   }
 
-  private unwrap(result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
-    if (result.error) throw new GuestError(this.context.dump(result.error));
+  #unwrap(result: ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
+    if (result.error) throw new GuestError(this.#context.dump(result.error));
     return result.value;
   }
 }

@@ -57,48 +57,50 @@ export class QuickJsSandbox {
   isTracing = false;
   /** What the nodes have printed in this run, while tracing. */
   printedLines: (readonly [id: NodeId, line: string])[] = [];
-  private readonly options: SandboxOptions;
-  private readonly scripts: readonly (readonly [file: string, script: string])[];
-  private engines: readonly QuickJsEngine[] = [];
+  readonly #options: SandboxOptions;
+  readonly #scripts: readonly (readonly [file: string, script: string])[];
+  #engines: readonly QuickJsEngine[] = [];
   /** What the guest's `load` returned, for the engines in which it has run. */
-  private readonly loadResults = new Map<QuickJsEngine, unknown>();
+  readonly #loadResults = new Map<QuickJsEngine, unknown>();
   /** The nodes of this run. A node uses the engine at the same index in `engines`. */
-  private nodeIds: NodeId[] = [];
-  private readonly instances = new Map<QuickJsEngine, NodeInstance>();
-  private stepCount = 0;
+  #nodeIds: NodeId[] = [];
+  readonly #instances = new Map<QuickJsEngine, NodeInstance>();
+  #stepCount = 0;
   /** The guest's stack trace for the call that is being carried out. */
-  private stackTrace = '';
+  #stackTrace = '';
   /** The first thing that went wrong in this run. The code can't catch it: every later call throws it again. */
-  private failure: Error | null = null;
+  #failure: Error | null = null;
 
   /** Throws if a file can't be compiled. */
   static async open(options: SandboxOptions): Promise<QuickJsSandbox> {
     const sandbox = new QuickJsSandbox(options);
     const engines: QuickJsEngine[] = await Promise.all(
-      Array.from({ length: options.maxNodes }, (_, i) => QuickJsEngine.create(sandbox.engineHostOf(() => engines[i]!))),
+      Array.from({ length: options.maxNodes }, (_, i) =>
+        QuickJsEngine.create(sandbox.#engineHostOf(() => engines[i]!)),
+      ),
     ).catch((cause: Error) => {
       throw new EngineStartError(`QuickJS can’t be started. ${cause.message}`, { cause });
     });
-    sandbox.engines = engines;
+    sandbox.#engines = engines;
     return sandbox;
   }
 
   private constructor(options: SandboxOptions) {
-    this.options = options;
-    this.scripts = Object.entries(options.code).map(([file, text]) => [file, scriptOf(file, text)]);
+    this.#options = options;
+    this.#scripts = Object.entries(options.code).map(([file, text]) => [file, scriptOf(file, text)]);
   }
 
   loadResult(): unknown {
-    return this.ensureLoaded(this.engines[0]!);
+    return this.#ensureLoaded(this.#engines[0]!);
   }
 
   /** Starts a new run of the simulation: ends all nodes, and counts interpreter steps from zero. */
   beginRun(): void {
-    this.nodeIds = [];
-    this.instances.clear();
+    this.#nodeIds = [];
+    this.#instances.clear();
     this.printedLines = [];
-    this.stepCount = 0;
-    this.failure = null;
+    this.#stepCount = 0;
+    this.#failure = null;
   }
 
   /** `startNode`, in the form that the simulator's side of a student's node expects. */
@@ -108,21 +110,21 @@ export class QuickJsSandbox {
 
   /** Gives a node a fresh copy of the code, which shares nothing with other nodes or with earlier incarnations. */
   startNode(id: NodeId, dispatcher: Dispatcher | null): CallGuest {
-    if (!this.nodeIds.includes(id)) this.nodeIds.push(id);
-    const engine = this.engines[this.nodeIds.indexOf(id)];
-    if (!engine) throw new RangeError(`This sandbox only has room for ${this.engines.length} nodes.`);
-    this.ensureLoaded(engine);
+    if (!this.#nodeIds.includes(id)) this.#nodeIds.push(id);
+    const engine = this.#engines[this.#nodeIds.indexOf(id)];
+    if (!engine) throw new RangeError(`This sandbox only has room for ${this.#engines.length} nodes.`);
+    this.#ensureLoaded(engine);
     engine.restoreSnapshot();
     const instance = { id, dispatcher };
-    this.instances.set(engine, instance);
+    this.#instances.set(engine, instance);
     const callGuest: CallGuest = (input) =>
-      this.instances.get(engine) === instance ? this.callGuest(engine, input) : undefined;
+      this.#instances.get(engine) === instance ? this.#callGuest(engine, input) : undefined;
     if (this.isTracing) callGuest(['trace']);
     return callGuest;
   }
 
   /** While tracing, the line of the call that is being carried out, such as `raft.ts:57`. */
-  readonly currentSourceLine = (): string | null => FILE_AND_LINE.exec(this.stackTrace)?.slice(1).join(':') ?? null;
+  readonly currentSourceLine = (): string | null => FILE_AND_LINE.exec(this.#stackTrace)?.slice(1).join(':') ?? null;
 
   /**
    * The guest sends its calls in batches, so if the dispatcher refuses one, the error has no source line. This plays
@@ -139,76 +141,76 @@ export class QuickJsSandbox {
     return error;
   }
 
-  private ensureLoaded(engine: QuickJsEngine): unknown {
-    if (this.loadResults.has(engine)) return this.loadResults.get(engine);
+  #ensureLoaded(engine: QuickJsEngine): unknown {
+    if (this.#loadResults.has(engine)) return this.#loadResults.get(engine);
     // An engine is loaded during the first run that needs it. The steps of loading don't count against that run.
-    const stepsOfRun = this.stepCount;
-    this.stepCount = 0;
-    this.failRunOnError(() => {
-      engine.evaluate(this.options.guestScript, 'guest.js');
-      for (const [file, script] of this.scripts) {
+    const stepsOfRun = this.#stepCount;
+    this.#stepCount = 0;
+    this.#failRunOnError(() => {
+      engine.evaluate(this.#options.guestScript, 'guest.js');
+      for (const [file, script] of this.#scripts) {
         const module = `define(${JSON.stringify(file)}, ${moduleSourceOf(script)})`;
         engine.evaluate(module, `${STUDENTS_FOLDER}${file}`);
       }
     });
-    const loadResult = this.callGuest(engine, ['load', ...this.options.loadArguments]);
+    const loadResult = this.#callGuest(engine, ['load', ...this.#options.loadArguments]);
     engine.takeSnapshot();
-    this.loadResults.set(engine, loadResult);
-    this.stepCount = stepsOfRun;
+    this.#loadResults.set(engine, loadResult);
+    this.#stepCount = stepsOfRun;
     return loadResult;
   }
 
-  private callGuest(engine: QuickJsEngine, input: readonly unknown[]): unknown {
-    return this.failRunOnError(() => this.dispatchCalls(engine, engine.call(JSON.stringify(input))).result);
+  #callGuest(engine: QuickJsEngine, input: readonly unknown[]): unknown {
+    return this.#failRunOnError(() => this.#dispatchCalls(engine, engine.call(JSON.stringify(input))).result);
   }
 
-  private engineHostOf(getEngine: () => QuickJsEngine): EngineHost {
+  #engineHostOf(getEngine: () => QuickJsEngine): EngineHost {
     return {
-      receive: (text) => this.failRunOnError(() => JSON.stringify([this.dispatchCalls(getEngine(), text).answer])),
-      countSteps: (steps) => this.countSteps(steps),
-      onOutOfMemory: () => this.fail(`It needs more than ${MAX_MEMORY_MB} MB of memory.`),
+      receive: (text) => this.#failRunOnError(() => JSON.stringify([this.#dispatchCalls(getEngine(), text).answer])),
+      countSteps: (steps) => this.#countSteps(steps),
+      onOutOfMemory: () => this.#fail(`It needs more than ${MAX_MEMORY_MB} MB of memory.`),
     };
   }
 
   /** @returns what the last call answered, and the result that came with the calls */
-  private dispatchCalls(engine: QuickJsEngine, text: string): { readonly answer: unknown; readonly result: unknown } {
-    if (!this.countSteps(STEPS_PER_CROSSING + text.length)) throw this.failure;
+  #dispatchCalls(engine: QuickJsEngine, text: string): { readonly answer: unknown; readonly result: unknown } {
+    if (!this.#countSteps(STEPS_PER_CROSSING + text.length)) throw this.#failure;
     const [calls, result] = parseOutput(text);
-    const instance = this.instances.get(engine);
+    const instance = this.#instances.get(engine);
     let answer: unknown;
     for (const [name, trace, args] of calls) {
-      this.stackTrace = trace;
+      this.#stackTrace = trace;
       if (!instance?.dispatcher) throw new Error(UNREADABLE);
       if (name === 'print') this.printedLines.push([instance.id, String(args[0])]);
       else answer = instance.dispatcher.dispatch(name, args);
     }
-    this.stackTrace = '';
+    this.#stackTrace = '';
     return { answer, result };
   }
 
   /** Returns false if the code must stop. */
-  private countSteps(steps: number): boolean {
-    this.stepCount += steps;
-    if (this.stepCount > MAX_INTERPRETER_STEPS) this.fail(NEVER_ENDS);
-    return this.failure === null;
+  #countSteps(steps: number): boolean {
+    this.#stepCount += steps;
+    if (this.#stepCount > MAX_INTERPRETER_STEPS) this.#fail(NEVER_ENDS);
+    return this.#failure === null;
   }
 
-  private fail(message: string): void {
-    this.failure ??= new StudentCodeError({ message, file: null, line: null });
+  #fail(message: string): void {
+    this.#failure ??= new StudentCodeError({ message, file: null, line: null });
   }
 
   /** Makes any error in `action` the run's failure, and throws it. Once the run has failed, `action` isn't called. */
-  private failRunOnError<Result>(action: () => Result): Result {
+  #failRunOnError<Result>(action: () => Result): Result {
     try {
-      const result = this.failure === null ? action() : undefined;
-      if (this.failure === null) return result as Result;
+      const result = this.#failure === null ? action() : undefined;
+      if (this.#failure === null) return result as Result;
     } catch (error) {
-      this.failure = withSourceLine(
-        this.failure ?? (error as Error),
-        error instanceof GuestError ? error.stackTrace : this.stackTrace,
+      this.#failure = withSourceLine(
+        this.#failure ?? (error as Error),
+        error instanceof GuestError ? error.stackTrace : this.#stackTrace,
       );
     }
-    throw this.failure;
+    throw this.#failure;
   }
 }
 

@@ -15,20 +15,20 @@ export function clearCanvas(canvas: HTMLCanvasElement): CanvasRenderingContext2D
 
 /** Resolves CSS colours for a canvas, which doesn't understand custom properties. */
 export class CanvasColors {
-  private readonly probe: HTMLElement;
-  private readonly cache = new Map<string, string>();
+  readonly #probe: HTMLElement;
+  readonly #cache = new Map<string, string>();
 
   /** @param probe an element without text, used to compute the colours */
   constructor(probe: HTMLElement) {
-    this.probe = probe;
+    this.#probe = probe;
   }
 
   /** @param color as in a stylesheet, for example `var(--text)` */
   get(color: string): string {
-    let resolved = this.cache.get(color);
+    let resolved = this.#cache.get(color);
     if (resolved === undefined) {
-      this.probe.style.color = color;
-      this.cache.set(color, (resolved = getComputedStyle(this.probe).color));
+      this.#probe.style.color = color;
+      this.#cache.set(color, (resolved = getComputedStyle(this.#probe).color));
     }
     return resolved;
   }
@@ -36,7 +36,7 @@ export class CanvasColors {
   /** Clears the cache and calls back whenever the theme changes. Returns a function that unsubscribes. */
   watch(onChange: () => void): () => void {
     const onThemeChange = () => {
-      this.cache.clear();
+      this.#cache.clear();
       onChange();
     };
     const listeners = new AbortController();

@@ -28,26 +28,26 @@ export class Attempt {
   /** How many moves the last change has removed, because their messages are no longer sent. */
   droppedMoveCount = $state(0);
   /** How often the player has made `movesNeeded` moves without solving the puzzle, or has taken moves back sooner. */
-  private failureCount = $state(0);
-  private readonly playPuzzle: PlayPuzzle;
+  #failureCount = $state(0);
+  readonly #playPuzzle: PlayPuzzle;
   /** The length of the shortest solution. */
-  private readonly movesNeeded: number;
+  readonly #movesNeeded: number;
 
   constructor(playPuzzle: PlayPuzzle, movesNeeded: number) {
-    this.playPuzzle = playPuzzle;
-    this.movesNeeded = movesNeeded;
+    this.#playPuzzle = playPuzzle;
+    this.#movesNeeded = movesNeeded;
   }
 
   get deservesHint(): boolean {
-    return this.failureCount >= FAILURES_BEFORE_HINT;
+    return this.#failureCount >= FAILURES_BEFORE_HINT;
   }
 
   /** Plays the round without any moves, which takes back those made so far. */
   async startOver(): Promise<void> {
     if (this.isBusy) return;
-    this.countGivingUp();
+    this.#countGivingUp();
     [this.isStepping, this.selectedNumber] = [false, null];
-    await this.play([], []);
+    await this.#play([], []);
   }
 
   /** Takes back all moves, and starts stepping at the first message. */
@@ -66,32 +66,32 @@ export class Attempt {
 
   async makeMove(move: MessageAction): Promise<void> {
     if (this.isBusy) return;
-    await this.replaceMove(move.message, [move]);
+    await this.#replaceMove(move.message, [move]);
     const { isSolved, moves } = this.round!;
-    if (!isSolved && moves.length >= this.movesNeeded) this.failureCount += 1;
+    if (!isSolved && moves.length >= this.#movesNeeded) this.#failureCount += 1;
     if (this.isStepping && !isSolved) this.stepToMessage(1);
     else [this.isStepping, this.selectedNumber] = [false, null];
   }
 
   async undo({ message }: MessageAction): Promise<void> {
     if (this.isBusy) return;
-    this.countGivingUp();
-    await this.replaceMove(message, []);
+    this.#countGivingUp();
+    await this.#replaceMove(message, []);
     this.selectedNumber = this.isStepping ? message : null;
   }
 
   /** Counts taking moves back as a failure. After `movesNeeded` moves, `makeMove` has already counted one. */
-  private countGivingUp(): void {
+  #countGivingUp(): void {
     const moveCount = this.round?.moves.length ?? 0;
-    if (moveCount > 0 && moveCount < this.movesNeeded) this.failureCount += 1;
+    if (moveCount > 0 && moveCount < this.#movesNeeded) this.#failureCount += 1;
   }
 
   /** Replaces what happens to one message. The other moves stay with their messages. */
-  private async replaceMove(number: number, newMoves: readonly MessageAction[]): Promise<void> {
+  async #replaceMove(number: number, newMoves: readonly MessageAction[]): Promise<void> {
     const { moves, messages } = this.round!;
     const earlierMoves = moves.filter(({ message }) => message < number);
     const laterMoves = moves.filter(({ message }) => message > number);
-    await this.play(
+    await this.#play(
       [...earlierMoves, ...newMoves],
       laterMoves.map((move) => ({ move, identity: identityOf(move.message, messages) })),
     );
@@ -101,13 +101,13 @@ export class Attempt {
    * Plays the round with `fixedMoves`, and with as many of `laterMoves` as still apply. A move renumbers the messages
    * after it, so later moves are added one by one, each at the message that now has the same identity.
    */
-  private async play(
+  async #play(
     fixedMoves: readonly MessageAction[],
     laterMoves: readonly { readonly move: MessageAction; readonly identity: string }[],
   ): Promise<void> {
     this.isBusy = true;
     let moves = fixedMoves;
-    let played = await this.tryToPlay(moves);
+    let played = await this.#tryToPlay(moves);
     while (played !== null) {
       const { messages } = played;
       const [next] = messages
@@ -118,7 +118,7 @@ export class Attempt {
         });
       if (next === undefined) break;
       moves = [...moves, next];
-      played = await this.tryToPlay(moves);
+      played = await this.#tryToPlay(moves);
     }
     this.isBusy = false;
     this.hasSimulatorFailed = played === null;
@@ -127,9 +127,9 @@ export class Attempt {
     this.droppedMoveCount = fixedMoves.length + laterMoves.length - moves.length;
   }
 
-  private async tryToPlay(moves: readonly MessageAction[]): Promise<PlayedPuzzle | null> {
+  async #tryToPlay(moves: readonly MessageAction[]): Promise<PlayedPuzzle | null> {
     try {
-      return await this.playPuzzle(moves);
+      return await this.#playPuzzle(moves);
     } catch (error) {
       reportError(error);
       return null;

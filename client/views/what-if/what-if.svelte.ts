@@ -50,10 +50,10 @@ export class Experiment {
   isBusy = $state(false);
   /** Whether the simulator failed at the last round that it was asked for. */
   hasSimulatorFailed = $state(false);
-  private readonly playAgain: PlayAgain;
+  readonly #playAgain: PlayAgain;
 
   constructor(playAgain: PlayAgain) {
-    this.playAgain = playAgain;
+    this.#playAgain = playAgain;
   }
 
   /** The numbers of the messages that the diagram shows, in ascending order. */
@@ -73,7 +73,7 @@ export class Experiment {
   messageAlternativesOf(message: WhatIfResult['messages'][number]): readonly Alternative[] {
     const existingChange = this.round!.changes.find((fault) => fault.message === message.number);
     const undo = existingChange ? [{ label: UNDO_LABELS[existingChange.do], fault: null }] : [];
-    const others = this.faultsOf(message).flatMap((fault) =>
+    const others = this.#faultsOf(message).flatMap((fault) =>
       'node' in fault ? [] : { label: FAULT_LABELS[fault.do], fault },
     );
     return [...undo, ...others.filter(({ label }) => label !== undo[0]?.label)];
@@ -86,18 +86,18 @@ export class Experiment {
 
   nodeAlternativesOf(message: WhatIfResult['messages'][number]): readonly Alternative[] {
     const names = { sender: message.from, receiver: message.to };
-    return this.faultsOf(message).flatMap((fault) =>
+    return this.#faultsOf(message).flatMap((fault) =>
       'node' in fault ? { label: `${names[fault.node]} ${FAULT_LABELS[fault.do]}`, fault } : [],
     );
   }
 
-  private faultsOf({ number, lost }: WhatIfResult['messages'][number]): readonly MessageAction[] {
+  #faultsOf({ number, lost }: WhatIfResult['messages'][number]): readonly MessageAction[] {
     return possibleFaults(number, { isLost: lost, isStream: this.round!.simulation.isStream ?? false, mayCrash: true });
   }
 
   /** Shows the round with these changes, and selects the message that was changed last. */
   async showRound(changes: readonly MessageAction[] = []): Promise<void> {
-    const round = await this.play(changes, /* baselineChanges */ null);
+    const round = await this.#play(changes, /* baselineChanges */ null);
     [this.round, this.changedRound, this.selectedNumber] = [round, null, changes.at(-1)?.message ?? null];
   }
 
@@ -122,7 +122,7 @@ export class Experiment {
   async tryAlternative(alternative: Alternative): Promise<void> {
     const { round, selectedNumber } = this;
     if (round === null || selectedNumber === null) return;
-    const changedRound = await this.play(this.changesWith(selectedNumber, alternative), round.changes);
+    const changedRound = await this.#play(this.changesWith(selectedNumber, alternative), round.changes);
     if (this.round === round && this.selectedNumber === selectedNumber) this.changedRound = changedRound;
   }
 
@@ -132,14 +132,14 @@ export class Experiment {
   }
 
   /** @param baselineChanges the changes of the round to compare with. The diagram explains what differs from it */
-  private async play(
+  async #play(
     changes: readonly MessageAction[],
     baselineChanges: readonly MessageAction[] | null,
   ): Promise<ExperimentRound | null> {
     this.isBusy = true;
     this.hasSimulatorFailed = false;
     try {
-      const simulation = await this.playAgain(changes, baselineChanges);
+      const simulation = await this.#playAgain(changes, baselineChanges);
       return simulation?.story ? { changes, simulation: { ...simulation, story: simulation.story } } : null;
     } catch (error) {
       reportError(error);

@@ -31,15 +31,15 @@ const ROUTING_FIELDS = ['type', 'what', 'to', 'number', 'run', 'round', 'id'];
  * lie, or none.
  */
 export class LieInjector {
-  private readonly isLiar: (id: NodeId) => boolean;
-  private readonly random: Random;
+  readonly #isLiar: (id: NodeId) => boolean;
+  readonly #random: Random;
   /** A field's key is its path: the protocol, and the message types and field names that lead to it, with spaces. */
-  private readonly recentValues = new Map<string, unknown[]>();
-  private readonly strategies = new Map<string, (typeof STRATEGIES)[number]>();
+  readonly #recentValues = new Map<string, unknown[]>();
+  readonly #strategies = new Map<string, (typeof STRATEGIES)[number]>();
 
   constructor(isLiar: (id: NodeId) => boolean, random: Random) {
-    this.isLiar = isLiar;
-    this.random = random;
+    this.#isLiar = isLiar;
+    this.#random = random;
   }
 
   /** Wraps every protocol that this node adds from now on, so that it gets altered messages from the liar. */
@@ -51,11 +51,11 @@ export class LieInjector {
         const protocol = definition.create(host);
         const receive = protocol.receive.bind(protocol);
         protocol.receive = (from: NodeId, message: unknown) => {
-          this.rememberValues(definition.name, message);
-          const isLying = this.isLiar(from) && this.random.next() >= TRUTH_SHARE;
+          this.#rememberValues(definition.name, message);
+          const isLying = this.#isLiar(from) && this.#random.next() >= TRUTH_SHARE;
           // A message without a value to alter is dropped instead.
           if (isLying && hasNothingToAlter(message)) return;
-          const delivered = isLying ? this.lieFor(definition.name, message) : message;
+          const delivered = isLying ? this.#lieFor(definition.name, message) : message;
           if (!v.is(definition.schema, delivered)) return;
           try {
             receive(from, delivered);
@@ -69,35 +69,35 @@ export class LieInjector {
     node.add = ((definition: AnyDefinition) => add(withLies(definition))) as typeof node.add;
   }
 
-  private rememberValues(path: string, value: unknown): void {
-    const recentValues = this.recentValues.get(path) ?? [];
-    this.recentValues.set(path, [...recentValues.slice(1 - MAX_VALUES_PER_FIELD), value]);
+  #rememberValues(path: string, value: unknown): void {
+    const recentValues = this.#recentValues.get(path) ?? [];
+    this.#recentValues.set(path, [...recentValues.slice(1 - MAX_VALUES_PER_FIELD), value]);
     for (const [field, child] of alterableFields(value))
-      this.rememberValues(`${pathWithType(path, value)} ${field}`, child);
+      this.#rememberValues(`${pathWithType(path, value)} ${field}`, child);
   }
 
   /** The path seeds the draw, so renaming a field of a message changes the runs in which a node lies. */
-  private strategyAt(path: string): (typeof STRATEGIES)[number] {
-    const strategy = this.strategies.get(path) ?? STRATEGIES[this.random.fork(path).below(STRATEGIES.length)]!;
-    this.strategies.set(path, strategy);
+  #strategyAt(path: string): (typeof STRATEGIES)[number] {
+    const strategy = this.#strategies.get(path) ?? STRATEGIES[this.#random.fork(path).below(STRATEGIES.length)]!;
+    this.#strategies.set(path, strategy);
     return strategy;
   }
 
-  private lieFor(path: string, value: unknown): unknown {
+  #lieFor(path: string, value: unknown): unknown {
     const fields = alterableFields(value);
-    const strategy = this.strategyAt(path);
+    const strategy = this.#strategyAt(path);
     // A path without a space is that of a whole message, which is never replayed as a whole.
     if (fields.length > 0 && (strategy !== 'repeats' || !path.includes(' '))) {
       const alteredFields = Object.fromEntries(
-        fields.map(([field, child]) => [field, this.lieFor(`${pathWithType(path, value)} ${field}`, child)]),
+        fields.map(([field, child]) => [field, this.#lieFor(`${pathWithType(path, value)} ${field}`, child)]),
       );
       return Array.isArray(value)
         ? Object.assign([...value], alteredFields)
         : { ...(value as object), ...alteredFields };
     }
     if (strategy === 'honest') return value;
-    const recentValues = this.recentValues.get(path)!;
-    if (strategy === 'repeats') return recentValues[this.random.below(recentValues.length)];
+    const recentValues = this.#recentValues.get(path)!;
+    if (strategy === 'repeats') return recentValues[this.#random.below(recentValues.length)];
     if (typeof value === 'boolean') return !value;
     if (typeof value === 'number') return value + 1;
     return typeof value === 'string' && PLAIN_WORDS.test(value) ? `not ${value}` : value;

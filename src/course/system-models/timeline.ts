@@ -146,25 +146,25 @@ interface RunRecord {
 type Moment = Story['moments'][number];
 
 class RunTimeline {
-  private readonly record: RunRecord;
+  readonly #record: RunRecord;
   /** Each message of the run, with when it left and when it arrived. */
-  private readonly flights: readonly Flight[];
+  readonly #flights: readonly Flight[];
 
   constructor(record: RunRecord) {
-    this.record = record;
-    this.flights = record.trace.flightsDuring(FAULTS_BEGIN_AT, record.endsAt);
+    this.#record = record;
+    this.#flights = record.trace.flightsDuring(FAULTS_BEGIN_AT, record.endsAt);
   }
 
   draw(): Timeline {
-    const { assumptions, trace, ids, beliefs, nameOf, liar } = this.record;
-    const { moments, blamed } = this.record.violation
-      ? this.explainViolation(this.record.violation)
-      : this.explainNoProgress();
+    const { assumptions, trace, ids, beliefs, nameOf, liar } = this.#record;
+    const { moments, blamed } = this.#record.violation
+      ? this.#explainViolation(this.#record.violation)
+      : this.#explainNoProgress();
     // The messages whose arrival changed a belief.
     const causes = beliefs.flatMap(
-      (belief) => this.flights.find(({ to, arrivesAt }) => to === belief.node && arrivesAt === belief.at) ?? [],
+      (belief) => this.#flights.find(({ to, arrivesAt }) => to === belief.node && arrivesAt === belief.at) ?? [],
     );
-    const { violation } = this.record;
+    const { violation } = this.#record;
     const involved = new Set(violation ? moments.map(([id]) => id) : ids);
     if (blamed) involved.add(blamed.from).add(blamed.to);
     for (const { from, to } of causes.toReversed())
@@ -198,8 +198,8 @@ class RunTimeline {
     return { ...drawTimeline(round, [], { messages, reports, nameOf }, story), omittedNodeCount: 0 };
   }
 
-  private explainViolation({ node, at }: TraceEvent): Explanation {
-    const { assumptions, beliefs, nameOf } = this.record;
+  #explainViolation({ node, at }: TraceEvent): Explanation {
+    const { assumptions, beliefs, nameOf } = this.#record;
     const [violationText] = GUARANTEE_TEXTS[assumptions.algorithm];
     const violating = beliefs.findLast((belief) => belief.node === node && belief.at === at);
     // A node's own earlier beliefs don't contradict it, except with locks: it mustn't write with an old token.
@@ -210,7 +210,7 @@ class RunTimeline {
     );
     // Other nodes may have held the contradicted belief earlier.
     const firstContradicted = contradicted && beliefs.find(({ claim }) => claim === contradicted.claim);
-    const { moment, blamed } = this.findCause(isSafe, firstContradicted?.at ?? FAULTS_BEGIN_AT, at, node);
+    const { moment, blamed } = this.#findCause(isSafe, firstContradicted?.at ?? FAULTS_BEGIN_AT, at, node);
     // A node that writes with an old token got it from an earlier grant.
     const grant = beliefs.find((belief) => belief.node === node && belief.at < at && belief.claim === violating?.claim);
     const leadUp = [
@@ -223,14 +223,14 @@ class RunTimeline {
     return { moments: [...leadUp.slice(0, MAX_MOMENTS - 1), [node, at, sentence]], blamed };
   }
 
-  private explainNoProgress(): Explanation {
-    const { assumptions, ids, beliefs, nameOf, liar, endsAt } = this.record;
+  #explainNoProgress(): Explanation {
+    const { assumptions, ids, beliefs, nameOf, liar, endsAt } = this.#record;
     const [, , stillStuckText] = GUARANTEE_TEXTS[assumptions.algorithm];
-    const stops = this.crashStops();
+    const stops = this.#crashStops();
     const survivors = ids.filter((id) => !stops.some(({ node }) => node === id));
-    const { moment, blamed } = this.findCause(isLive, FAULTS_BEGIN_AT, endsAt, null);
+    const { moment, blamed } = this.#findCause(isLive, FAULTS_BEGIN_AT, endsAt, null);
     const isDueToDelays = blamed !== null && liar === null;
-    const elections = isDueToDelays ? this.explainElections() : null;
+    const elections = isDueToDelays ? this.#explainElections() : null;
     if (elections) return elections;
     const waitingBeliefs = beliefs.filter(
       (belief) => belief.claim === null && belief.label !== null && survivors.includes(belief.node),
@@ -239,13 +239,13 @@ class RunTimeline {
       !beliefs.findLast((belief) => belief.node === node && belief.at < at)?.label?.startsWith('leads');
     const waitsAfterCause = waitingBeliefs.filter(({ at }) => at > (moment?.[1] ?? 0));
     const shownWait = waitsAfterCause.find(didNotLeadJustBefore) ?? waitsAfterCause[0] ?? waitingBeliefs.at(-1);
-    const overdue = isDueToDelays ? this.findOverdue(waitingBeliefs.filter(didNotLeadJustBefore)) : null;
+    const overdue = isDueToDelays ? this.#findOverdue(waitingBeliefs.filter(didNotLeadJustBefore)) : null;
     const whyText = isDueToDelays ? 'Late messages cause timeout after timeout. ' : '';
     if (overdue) {
       const { flight, misled } = overdue;
       return {
         moments: [
-          this.lateMoment(flight, endsAt),
+          this.#lateMoment(flight, endsAt),
           momentOf(misled, nameOf),
           [misled.node, endsAt, `${whyText}When the run ends, ${stillStuckText}.`],
         ],
@@ -263,8 +263,8 @@ class RunTimeline {
   }
 
   /** The last time that Raft's elections failed twice or more in a row. Null if they never did. */
-  private explainElections(): Explanation | null {
-    const { assumptions, trace, nameOf, endsAt } = this.record;
+  #explainElections(): Explanation | null {
+    const { assumptions, trace, nameOf, endsAt } = this.#record;
     if (assumptions.algorithm !== 'Raft') return null;
     const roleChanges = trace.between(FAULTS_BEGIN_AT, endsAt).flatMap((event) => {
       if (event.type !== 'annotation' || event.kind !== 'role') return [];
@@ -278,7 +278,7 @@ class RunTimeline {
       const next = failedCandidacy(first.term + 1);
       if (first !== failedCandidacy(first.term) || !next) continue;
       // A candidate asks for votes at once.
-      const lateRequest = this.flights.find(
+      const lateRequest = this.#flights.find(
         ({ from, sentAt, arrivesAt }) =>
           from === first.node &&
           sentAt >= first.at &&
@@ -300,14 +300,14 @@ class RunTimeline {
   }
 
   /** A node that gave up on its leader while that leader's message was still on its way to it. */
-  private findOverdue(
+  #findOverdue(
     waitingBeliefs: readonly TimedBelief[],
   ): { readonly flight: Flight; readonly misled: TimedBelief } | null {
-    const { beliefs, endsAt } = this.record;
+    const { beliefs, endsAt } = this.#record;
     const leadsAt = (id: NodeId, time: Milliseconds) =>
       beliefs.findLast(({ node, at }) => node === id && at <= time)?.label?.startsWith('leads');
     for (const misled of waitingBeliefs) {
-      const flight = this.flights.find(
+      const flight = this.#flights.find(
         ({ from, to, sentAt, arrivesAt }) =>
           to === misled.node &&
           sentAt < misled.at - LATE_MS &&
@@ -319,8 +319,8 @@ class RunTimeline {
     return null;
   }
 
-  private lateMoment({ from, to, sentAt, arrivesAt }: Flight, until: Milliseconds): Moment {
-    const { nameOf } = this.record;
+  #lateMoment({ from, to, sentAt, arrivesAt }: Flight, until: Milliseconds): Moment {
+    const { nameOf } = this.#record;
     const durationText = `${arrivesAt === null ? 'more than ' : ''}${secondsText((arrivesAt ?? until) - sentAt)}`;
     return [
       from,
@@ -330,8 +330,8 @@ class RunTimeline {
   }
 
   /** The crash events of the nodes that never restarted. */
-  private crashStops(): readonly TraceEvent[] {
-    const events = this.record.trace.between(-Infinity, Infinity);
+  #crashStops(): readonly TraceEvent[] {
+    const events = this.#record.trace.between(-Infinity, Infinity);
     const crashes = events.filter(({ type }) => type === 'crash');
     return crashes.filter(
       ({ node, at }) => !events.some((event) => event.type === 'start' && event.node === node && event.at >= at),
@@ -345,15 +345,15 @@ class RunTimeline {
    * @param isGuaranteed whether theory guarantees the broken property (safety or liveness) under some assumptions
    * @param misled the node that broke safety, or null
    */
-  private findCause(
+  #findCause(
     isGuaranteed: (assumptions: Assumptions) => boolean,
     since: Milliseconds,
     until: Milliseconds,
     misled: NodeId | null,
   ): { readonly moment: Moment | null; readonly blamed: Flight | null } {
-    const { assumptions, trace, ids, liar, nameOf } = this.record;
+    const { assumptions, trace, ids, liar, nameOf } = this.#record;
     if (liar !== null) {
-      const lie = this.flights.findLast(
+      const lie = this.#flights.findLast(
         ({ from, to, arrivesAt }) => from === liar && (misled ?? to) === to && arrivesAt !== null && arrivesAt <= until,
       );
       const at = lie?.sentAt ?? since;
@@ -361,13 +361,13 @@ class RunTimeline {
     }
     if (isGuaranteed({ ...assumptions, delays: 'bounded' })) {
       const delayMs = ({ sentAt, arrivesAt }: Flight) => (arrivesAt ?? until) - sentAt;
-      const [late] = this.flights
+      const [late] = this.#flights
         .filter((flight) => flight.sentAt < until && delayMs(flight) > LATE_MS)
         .sort((a, b) => Number(b.to === misled) - Number(a.to === misled) || delayMs(b) - delayMs(a));
-      return late ? { moment: this.lateMoment(late, until), blamed: late } : { moment: null, blamed: null };
+      return late ? { moment: this.#lateMoment(late, until), blamed: late } : { moment: null, blamed: null };
     }
     const crashes = trace.between(since, until).filter(({ type }) => type === 'crash');
-    const stops = this.crashStops().toSorted((a, b) => ids.indexOf(a.node) - ids.indexOf(b.node));
+    const stops = this.#crashStops().toSorted((a, b) => ids.indexOf(a.node) - ids.indexOf(b.node));
     const crash =
       assumptions.failures === 'stop' ? stops[0] : (crashes.findLast(({ node }) => node === misled) ?? crashes.at(-1));
     if (!crash) return { moment: null, blamed: null };

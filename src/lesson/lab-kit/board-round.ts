@@ -145,16 +145,16 @@ const TAG_COUNT = 36 ** 4;
  * node knew its own team.
  */
 export class RoundBoard {
-  private readonly host: BoardHost;
-  private cachedTag: string | undefined;
+  readonly #host: BoardHost;
+  #cachedTag: string | undefined;
 
   constructor(host: BoardHost) {
-    this.host = host;
+    this.#host = host;
   }
 
   /** Makes the setup edits under a new tag, and returns the id of the last one. */
   setUp(...actions: readonly BoardAction[]): string {
-    const { board, random } = this.host;
+    const { board, random } = this.#host;
     const tag = ` #${Math.floor(TAG_COUNT * random()).toString(36)}`;
     return actions.map((action) => board.edit({ ...action, key: action.key + tag }).edit).at(-1)!;
   }
@@ -162,7 +162,7 @@ export class RoundBoard {
   /** Edits one of this round's fields. A full board refuses that, and the round has to go on all the same. */
   edit(action: BoardAction): void {
     try {
-      this.host.board.edit({ ...action, key: this.keyOf(action.key) });
+      this.#host.board.edit({ ...action, key: this.keyOf(action.key) });
     } catch (error) {
       if (!(error instanceof EditRefused)) throw error;
     }
@@ -172,7 +172,7 @@ export class RoundBoard {
   onlyIfChanged(callback: () => void): () => void {
     let lastEditCount = -1;
     return () => {
-      const { length } = this.host.board.records;
+      const { length } = this.#host.board.records;
       if (length !== lastEditCount) callback();
       lastEditCount = length;
     };
@@ -180,10 +180,10 @@ export class RoundBoard {
 
   /** The board's key for this round's field of that name. */
   keyOf(name: string): string {
-    const { board, persisted } = this.host;
+    const { board, persisted } = this.#host;
     const findSetupEdit = () => board.records.find(({ edit }) => editIdOf(edit) === persisted.setupEditId);
-    this.cachedTag ??= splitKey(findSetupEdit()?.edit.action.key ?? '').tag;
-    return name + this.cachedTag;
+    this.#cachedTag ??= splitKey(findSetupEdit()?.edit.action.key ?? '').tag;
+    return name + this.#cachedTag;
   }
 
   /**
@@ -191,24 +191,24 @@ export class RoundBoard {
    * run that engine.
    */
   read<Kind extends keyof BoardValue>(engine: EngineName, kind: Kind, name: string) {
-    const fields = this.host.board.engine(engine)?.engine.value()[kind];
+    const fields = this.#host.board.engine(engine)?.engine.value()[kind];
     return fields?.get(this.keyOf(name)) as ReturnType<BoardValue[Kind]['get']>;
   }
 
   /** In causal order, the setup edits first. */
   get allEdits(): readonly Edit[] {
     const tag = this.keyOf('');
-    return this.host.board.records.flatMap(({ edit }) => (edit.action.key.endsWith(tag) ? edit : []));
+    return this.#host.board.records.flatMap(({ edit }) => (edit.action.key.endsWith(tag) ? edit : []));
   }
 
   /** What people wrote after the setup edits. */
   get editsAfterSetup(): readonly Edit[] {
     const all = this.allEdits;
-    return all.slice(all.findIndex((edit) => editIdOf(edit) === this.host.persisted.setupEditId) + 1);
+    return all.slice(all.findIndex((edit) => editIdOf(edit) === this.#host.persisted.setupEditId) + 1);
   }
 
   get ownEdits(): readonly Edit[] {
-    return this.editsAfterSetup.filter(({ author }) => author.node === this.host.self);
+    return this.editsAfterSetup.filter(({ author }) => author.node === this.#host.self);
   }
 
   /** A checksum of the edits' ids, to tell whether two nodes have the same edits. */

@@ -167,19 +167,19 @@ const nodeChoicesKeyOf = (round: number) => `${diskPrefixOf(round)}/node choices
 type NodeChoices = { readonly [question: string]: string | null };
 
 export class LabNode implements Protocol<Envelope> {
-  private readonly lab: TeamLab;
-  private readonly host: Host<Envelope>;
-  private readonly environment: LabEnvironment;
+  readonly #lab: TeamLab;
+  readonly host: Host<Envelope>;
+  readonly #environment: LabEnvironment;
   /** Undefined until the node first hears from the room. */
-  private assignment: Assignment | null | undefined;
-  private runningRound: RunningRound | null = null;
+  #assignment: Assignment | null | undefined;
+  #runningRound: RunningRound | null = null;
   /** Messages of rounds that this node hasn't heard of yet. `number` is the sender's own number for the message. */
-  private earlyMessages: { readonly from: NodeId; readonly message: Envelope; readonly number: number }[] = [];
+  #earlyMessages: { readonly from: NodeId; readonly message: Envelope; readonly number: number }[] = [];
 
   constructor(lab: TeamLab, host: Host<Envelope>, environment: LabEnvironment) {
-    this.lab = lab;
+    this.#lab = lab;
     this.host = host;
-    this.environment = environment;
+    this.#environment = environment;
   }
 
   start(): void {}
@@ -193,24 +193,26 @@ export class LabNode implements Protocol<Envelope> {
   assign(assignment: Assignment | null): void {
     // A node's group becomes null if the round goes on without it. It then only watches, even if it's still running.
     const isSameRound =
-      this.assignment !== undefined &&
-      assignment?.number === this.assignment?.number &&
-      (assignment?.group === null) === (this.assignment?.group === null);
-    this.assignment = assignment;
-    if (isSameRound) return this.runningRound?.assign(assignment!);
-    this.runningRound?.end();
-    this.runningRound = null;
+      this.#assignment !== undefined &&
+      assignment?.number === this.#assignment?.number &&
+      (assignment?.group === null) === (this.#assignment?.group === null);
+    this.#assignment = assignment;
+    if (isSameRound) return this.#runningRound?.assign(assignment!);
+    this.#runningRound?.end();
+    this.#runningRound = null;
     const { disk } = this.host;
     for (const key of disk.keys()) if (!key.startsWith(diskPrefixOf(assignment?.number))) disk.delete(key);
-    const earlyMessages = this.earlyMessages;
-    this.earlyMessages = [];
+    const earlyMessages = this.#earlyMessages;
+    this.#earlyMessages = [];
     if (assignment === null || assignment.group === null) return;
-    this.begin(assignment, assignment.group);
+    this.#begin(assignment, assignment.group);
     for (const { from, message, number } of earlyMessages) this.receive(from, message, number);
   }
 
-  private begin(assignment: Assignment, group: readonly NodeId[]): void {
-    const { host, lab, environment } = this;
+  #begin(assignment: Assignment, group: readonly NodeId[]): void {
+    const { host } = this;
+    const lab = this.#lab;
+    const environment = this.#environment;
     const round = assignment.number;
     const reportedBefore = host.disk.get(diskPrefixOf(round)) as ReportedFields | undefined;
     const hasRestarted = reportedBefore !== undefined;
@@ -227,25 +229,25 @@ export class LabNode implements Protocol<Envelope> {
     // The last reports may have been lost with the page, so the node repeats them all.
     if (hasRestarted) host.record(REPORT_KIND, { round, ...detailOfReport(reportedBefore) });
     if (hasCrashed) return;
-    this.runningRound = new RunningRound(lab, host, environment, assignment, group, new Random(seed).next);
-    this.runningRound.start();
+    this.#runningRound = new RunningRound(lab, host, environment, assignment, group, new Random(seed).next);
+    this.#runningRound.start();
   }
 
   /** The student's own code has failed, so the others no longer wait for this node in this round. */
   giveUp(): void {
-    if (this.assignment) this.host.record('out', { round: this.assignment.number });
-    this.runningRound?.end();
-    this.runningRound = null;
-    this.environment.onChange?.();
+    if (this.#assignment) this.host.record('out', { round: this.#assignment.number });
+    this.#runningRound?.end();
+    this.#runningRound = null;
+    this.#environment.onChange?.();
   }
 
   pendingChoices(): readonly PendingChoice[] {
-    return this.runningRound?.pendingChoices() ?? [];
+    return this.#runningRound?.pendingChoices() ?? [];
   }
 
   /** The last message that this node has sent to each member of its group, and the last that it has got from each. */
   lastMessages(): readonly SeenMessage<LabTypes>[] {
-    return [...(this.runningRound?.lastMessages.values() ?? [])];
+    return [...(this.#runningRound?.lastMessages.values() ?? [])];
   }
 
   /**
@@ -255,14 +257,14 @@ export class LabNode implements Protocol<Envelope> {
    * @returns false if no such question is open, or it doesn't offer this choice
    */
   choose(question: string, choice: Json, isByNode = false): boolean {
-    return this.runningRound?.choose(question, choice, isByNode) ?? false;
+    return this.#runningRound?.choose(question, choice, isByNode) ?? false;
   }
 
   receive(from: NodeId, message: Envelope, number = 0): void {
-    const currentRound = this.assignment?.number ?? 0;
-    const hasSpace = () => this.earlyMessages.filter((early) => early.from === from).length < MAX_EARLY_MESSAGES;
-    if (message.round > currentRound && hasSpace()) this.earlyMessages.push({ from, message, number });
-    if (message.round === currentRound) this.runningRound?.receive(from, message, causeOf(from, number));
+    const currentRound = this.#assignment?.number ?? 0;
+    const hasSpace = () => this.#earlyMessages.filter((early) => early.from === from).length < MAX_EARLY_MESSAGES;
+    if (message.round > currentRound && hasSpace()) this.#earlyMessages.push({ from, message, number });
+    if (message.round === currentRound) this.#runningRound?.receive(from, message, causeOf(from, number));
   }
 }
 
@@ -270,23 +272,23 @@ export class LabNode implements Protocol<Envelope> {
 class RunningRound {
   /** By sender and receiver. Only those that the lab draws are kept. */
   readonly lastMessages = new Map<string, SeenMessage<LabTypes>>();
-  private readonly lab: TeamLab;
-  private readonly host: Host<Envelope>;
-  private readonly environment: LabEnvironment;
-  private readonly services: RoundServices;
-  private readonly envelopeSchema: v.GenericSchema<unknown, Envelope>;
-  private readonly unsentTypes = new Set<string>();
-  private assignment: Assignment;
-  private readonly player: Player<LabTypes>;
-  private readonly random: () => number;
-  private readonly openQuestions = new Set<OpenQuestion>();
+  readonly #lab: TeamLab;
+  readonly #host: Host<Envelope>;
+  readonly #environment: LabEnvironment;
+  readonly #services: RoundServices;
+  readonly #envelopeSchema: v.GenericSchema<unknown, Envelope>;
+  readonly #unsentTypes = new Set<string>();
+  #assignment: Assignment;
+  readonly #player: Player<LabTypes>;
+  readonly #random: () => number;
+  readonly #openQuestions = new Set<OpenQuestion>();
   /** The RPC layer: it retries this node's requests, and deduplicates those that it receives. */
-  private readonly asking: Asking<Pick<Envelope, 'type' | 'body'>, object>;
+  readonly #asking: Asking<Pick<Envelope, 'type' | 'body'>, object>;
   /** The message that has led to what the player is doing now. Timers and choices inherit it. */
-  private cause: Cause = null;
-  private isOver = false;
+  #cause: Cause = null;
+  #isOver = false;
   /** The player has called `host.crash`. The rest of its handler still runs, but does nothing. */
-  private hasCrashed = false;
+  #hasCrashed = false;
 
   constructor(
     lab: TeamLab,
@@ -297,100 +299,102 @@ class RunningRound {
     random: () => number,
   ) {
     const round = assignment.number;
-    this.lab = lab;
-    this.host = host;
-    this.environment = environment;
-    this.assignment = assignment;
-    this.random = random;
-    this.envelopeSchema = envelopeSchemaOf(lab);
-    this.services = openServices(environment.services?.() ?? {}, `${lab.name}-${round}-${group[0]}`, group);
-    this.asking = new Asking({
+    this.#lab = lab;
+    this.#host = host;
+    this.#environment = environment;
+    this.#assignment = assignment;
+    this.#random = random;
+    this.#envelopeSchema = envelopeSchemaOf(lab);
+    this.#services = openServices(environment.services?.() ?? {}, `${lab.name}-${round}-${group[0]}`, group);
+    this.#asking = new Asking({
       incarnation: host.incarnation,
-      after: (delay, callback) => this.after(delay, callback),
-      send: (to, id, message) => this.send(to, { ...message, round, id }),
+      after: (delay, callback) => this.#after(delay, callback),
+      send: (to, id, message) => this.#send(to, { ...message, round, id }),
     });
-    const labHost = this.hostFor(assignment, group);
+    const labHost = this.#hostFor(assignment, group);
     const ownPlayer = environment.ownPlayer?.(labHost, round, host) ?? null;
     if (ownPlayer) host.record('own code', { round, code: ownPlayer.code });
-    this.player = ownPlayer?.player ?? lab.create(labHost);
+    this.#player = ownPlayer?.player ?? lab.create(labHost);
   }
 
   start(): void {
-    this.player.start?.();
+    this.#player.start?.();
   }
 
   /** From now on, the player's timers do nothing. */
   end(): void {
-    this.isOver = true;
-    this.services.end();
+    this.#isOver = true;
+    this.#services.end();
   }
 
   /** If somebody has left, open calls may have enough answers now. */
   assign(assignment: Assignment): void {
-    this.assignment = assignment;
-    if (this.hasCrashed) return;
-    this.asking.recheck();
-    this.takeCue();
-    this.chooseIfHurried();
+    this.#assignment = assignment;
+    if (this.#hasCrashed) return;
+    this.#asking.recheck();
+    this.#takeCue();
+    this.#chooseIfHurried();
   }
 
-  private chooseIfHurried(): void {
-    if (!this.assignment.isHurried) return;
-    for (const open of [...this.openQuestions])
-      if (canNodeChoose(this.lab.choices[open.question]) && this.openQuestions.has(open))
+  #chooseIfHurried(): void {
+    if (!this.#assignment.isHurried) return;
+    for (const open of [...this.#openQuestions])
+      if (canNodeChoose(this.#lab.choices[open.question]) && this.#openQuestions.has(open))
         open.choose(open.fallback(), /* isByNode */ true);
   }
 
-  private takeCue(): void {
-    const { cue } = this.assignment;
+  #takeCue(): void {
+    const { cue } = this.#assignment;
     if (cue !== undefined) this.choose(CUE, cue, /* isByNode */ true);
   }
 
   pendingChoices(): readonly PendingChoice[] {
-    return [...this.openQuestions]
+    return [...this.#openQuestions]
       .filter(({ question }) => question !== CUE)
       .map(({ question, options, endsAt }) => ({
         question,
         options,
-        remainingMs: endsAt === null ? null : endsAt - this.host.monotonic(),
+        remainingMs: endsAt === null ? null : endsAt - this.#host.monotonic(),
       }));
   }
 
   choose(question: string, choice: Json, isByNode: boolean): boolean {
-    const open = [...this.openQuestions].find((each) => each.question === question && isAmong(each.options, choice));
+    const open = [...this.#openQuestions].find((each) => each.question === question && isAmong(each.options, choice));
     open?.choose(choice, isByNode);
     return open !== undefined;
   }
 
   receive(from: NodeId, message: Envelope, cause: Cause): void {
     // Messages from other groups, and from nodes that only watch, are ignored.
-    if (!this.hasCrashed && this.assignment.group?.includes(from))
-      this.withCause(cause, () => this.handle(from, message));
+    if (!this.#hasCrashed && this.#assignment.group?.includes(from))
+      this.#withCause(cause, () => this.#handle(from, message));
   }
 
-  private handle(from: NodeId, { type, id, body }: Envelope): void {
-    const { asking, player, cause: requestCause } = this;
-    this.remember({ from, to: this.host.self, type, body });
+  #handle(from: NodeId, { type, id, body }: Envelope): void {
+    const asking = this.#asking;
+    const player = this.#player;
+    const requestCause = this.#cause;
+    this.#remember({ from, to: this.#host.self, type, body });
     // The protocol only lists requests and one-way messages, so any other type is a reply.
-    if (!(type in this.lab.messages)) {
+    if (!(type in this.#lab.messages)) {
       if (id !== null) asking.receiveReply(from, id, type.slice(0, -ANSWER_SUFFIX.length), body);
       return;
     }
     if (id === null) return player[type]?.(from, body, () => {});
     asking.onRequest(from, id, (reply) =>
       player[type]?.(from, body, (answer) =>
-        this.withCause(requestCause, () => reply({ type: answerTypeOf(type), body: answer })),
+        this.#withCause(requestCause, () => reply({ type: answerTypeOf(type), body: answer })),
       ),
     );
   }
 
-  private withCause(cause: Cause, callback: () => void): void {
-    const outer = this.cause;
-    this.cause = cause;
+  #withCause(cause: Cause, callback: () => void): void {
+    const outer = this.#cause;
+    this.#cause = cause;
     try {
       callback();
     } finally {
-      this.cause = outer;
+      this.#cause = outer;
     }
   }
 
@@ -398,17 +402,17 @@ class RunningRound {
    * Whatever a schema's limit is, a hostile node can send just that, so that an honest one adds 1. The receiver would
    * refuse the result and blame the honest node, so such a message isn't sent (LAB-29).
    */
-  private send(to: NodeId, envelope: Envelope): void {
-    if (this.hasCrashed) return;
-    if (!v.safeParse(this.envelopeSchema, envelope).success) return this.recordUnsent(envelope);
-    this.remember({ from: this.host.self, to, type: envelope.type, body: envelope.body });
-    const body = bodyToRecord(this.lab, envelope.type, envelope.body);
-    this.host.send(to, envelope, { [CAUSE]: this.cause, ...(body !== null && { [BODY]: body }) });
+  #send(to: NodeId, envelope: Envelope): void {
+    if (this.#hasCrashed) return;
+    if (!v.safeParse(this.#envelopeSchema, envelope).success) return this.#recordUnsent(envelope);
+    this.#remember({ from: this.#host.self, to, type: envelope.type, body: envelope.body });
+    const body = bodyToRecord(this.#lab, envelope.type, envelope.body);
+    this.#host.send(to, envelope, { [CAUSE]: this.#cause, ...(body !== null && { [BODY]: body }) });
   }
 
-  private remember(message: SeenMessage<LabTypes>): void {
-    const carriedBy = this.environment.isSimulated ? undefined : this.lab.look.carriedBy;
-    const { settings } = this.assignment;
+  #remember(message: SeenMessage<LabTypes>): void {
+    const carriedBy = this.#environment.isSimulated ? undefined : this.#lab.look.carriedBy;
+    const { settings } = this.#assignment;
     const carried = carriedBy?.(message, settings);
     if (!carried) return;
     const key = `${message.from} ${message.to}`;
@@ -416,17 +420,17 @@ class RunningRound {
     this.lastMessages.set(key, message);
     // Most messages look like the one before, and the page needn't draw those.
     if (JSON.stringify(before && carriedBy?.(before, settings)) !== JSON.stringify(carried))
-      this.environment.onChange?.();
+      this.#environment.onChange?.();
   }
 
   /** Once for each type, or retries would fill the trace. */
-  private recordUnsent({ round, type }: Envelope): void {
-    if (!this.unsentTypes.has(type)) this.host.record('unsent', { round, type });
-    this.unsentTypes.add(type);
+  #recordUnsent({ round, type }: Envelope): void {
+    if (!this.#unsentTypes.has(type)) this.#host.record('unsent', { round, type });
+    this.#unsentTypes.add(type);
   }
 
-  private hostFor({ number: round, settings, secret }: Assignment, group: readonly NodeId[]): LabHost<LabTypes> {
-    const { host } = this;
+  #hostFor({ number: round, settings, secret }: Assignment, group: readonly NodeId[]): LabHost<LabTypes> {
+    const host = this.#host;
     const { self, disk } = host;
     const prefix = diskPrefixOf(round);
     const persisted: { [field: string]: Json } = {};
@@ -434,92 +438,96 @@ class RunningRound {
       if (key.startsWith(prefix) && key !== prefix && key !== nodeChoicesKeyOf(round))
         persisted[key.slice(prefix.length)] = disk.get(key)!;
     const store = (key: string, value: Json): void => {
-      this.services.beforeStoring();
+      this.#services.beforeStoring();
       disk.put(key, value);
     };
     const report = (fields: ReportedFields): void => {
-      if (this.hasCrashed) return;
+      if (this.#hasCrashed) return;
       store(prefix, { ...(disk.get(prefix) as object), ...(fields as object) });
-      host.record(REPORT_KIND, { round, ...detailOfReport(fields), [CAUSE]: this.cause });
-      this.environment.onChange?.();
+      host.record(REPORT_KIND, { round, ...detailOfReport(fields), [CAUSE]: this.#cause });
+      this.#environment.onChange?.();
     };
     return {
-      ...this.services.forHost,
+      ...this.#services.forHost,
       self,
       settings,
       secret: secret as object,
       group,
       persisted,
       others: group.filter((id) => id !== self),
-      random: this.random,
+      random: this.#random,
       monotonic: () => host.monotonic(),
       wallClock: () => host.wallClock(),
-      after: (delay, callback) => this.after(delay, callback),
+      after: (delay, callback) => this.#after(delay, callback),
       persist: (fields) => {
-        if (this.hasCrashed) return;
+        if (this.#hasCrashed) return;
         for (const [field, value] of Object.entries(fields as { [field: string]: Json })) {
           persisted[field] = value;
           store(prefix + field, value);
         }
       },
-      send: (to, type, body) => this.send(to, { type, round, id: null, body }),
+      send: (to, type, body) => this.#send(to, { type, round, id: null, body }),
       callWithRetry: (to, type, body, onEnd) => {
         const haveAllAnswered = (answers: ReadonlyMap<NodeId, object>) =>
-          to.every((id) => answers.has(id) || this.assignment.gone.includes(id));
-        return this.asking.askUntil(haveAllAnswered, to, { type, body }, onEnd as never);
+          to.every((id) => answers.has(id) || this.#assignment.gone.includes(id));
+        return this.#asking.askUntil(haveAllAnswered, to, { type, body }, onEnd as never);
       },
       callUntil: (isEnough, to, type, body, onEnd) =>
-        this.asking.askUntil(isEnough as never, to, { type, body }, onEnd as never),
+        this.#asking.askUntil(isEnough as never, to, { type, body }, onEnd as never),
       choose: (question, options, onChoice, timeout) =>
-        this.askStudent(question, options, onChoice as (choice: Json) => void, timeout),
+        this.#askStudent(question, options, onChoice as (choice: Json) => void, timeout),
       sign: (text) => signInRound(host, round, text),
       hasSigned: (id, text, signature) => hasSignedInRound(host, round, id, text, signature),
       report,
       crash: () => {
         report({ [CRASHED]: true });
-        this.hasCrashed = true;
+        this.#hasCrashed = true;
         this.end();
-        for (const { withdraw } of this.openQuestions) withdraw();
+        for (const { withdraw } of this.#openQuestions) withdraw();
       },
     };
   }
 
-  private after(delay: Milliseconds, callback: () => void): Cancel {
-    const { cause } = this;
-    return this.host.after(this.environment.overrides?.actualDelayOf?.(delay) ?? delay, () => {
-      if (!this.isOver) this.withCause(cause, callback);
+  #after(delay: Milliseconds, callback: () => void): Cancel {
+    const cause = this.#cause;
+    return this.#host.after(this.#environment.overrides?.actualDelayOf?.(delay) ?? delay, () => {
+      if (!this.#isOver) this.#withCause(cause, callback);
     });
   }
 
   /** Shows the student a question with a button for each option. Returns a function that withdraws it. */
-  private askStudent(
+  #askStudent(
     question: string,
     options: readonly Json[],
     onChoice: (choice: Json) => void,
     timeout?: { readonly withinMs: Milliseconds; readonly otherwise: () => Json },
   ): Cancel {
-    if (this.hasCrashed) return () => {};
-    const { host, lab, openQuestions, environment, cause } = this;
-    const { number: round, settings } = this.assignment;
+    if (this.#hasCrashed) return () => {};
+    const host = this.#host;
+    const lab = this.#lab;
+    const openQuestions = this.#openQuestions;
+    const environment = this.#environment;
+    const cause = this.#cause;
+    const { number: round, settings } = this.#assignment;
     const askedAt = host.monotonic();
     const simulate = lab.choices[question]?.simulatedChoice;
     const simulatedChoice = () => simulate?.(options, () => host.random(), settings) as Json | undefined;
     const planned = environment.overrides?.decide?.(question, options);
-    const choiceTime = planned?.choiceTime ?? this.choiceTimeFor(question);
+    const choiceTime = planned?.choiceTime ?? this.#choiceTimeFor(question);
     const limitMs = timeout ? timeLimitOf(timeout.withinMs, choiceTime) : null;
 
     /** @returns false if the question was closed already */
     const close = (choice: string | null, isByNode = false): boolean => {
       if (!openQuestions.delete(open)) return false;
-      this.recordWhetherOpen(question);
+      this.#recordWhetherOpen(question);
       host.record('chose', { round, question, choice, isByNode, choiceTime, afterMs: host.monotonic() - askedAt });
       return true;
     };
     const choose = (choice: Json, isByNode: boolean): void => {
       const json = JSON.stringify(choice);
       if (!close(json, isByNode)) return;
-      this.saveNodeChoice(question, isByNode ? json : null);
-      this.withCause(cause, () => onChoice(choice));
+      this.#saveNodeChoice(question, isByNode ? json : null);
+      this.#withCause(cause, () => onChoice(choice));
       environment.onChange?.();
     };
     const fallback = timeout?.otherwise ?? (() => simulatedChoice() ?? options[0]!);
@@ -532,16 +540,16 @@ class RunningRound {
       endsAt: limitMs === null ? null : askedAt + limitMs,
     };
     openQuestions.add(open);
-    this.recordWhetherOpen(question);
+    this.#recordWhetherOpen(question);
     environment.onChange?.();
-    if (question === CUE) this.after(0, () => this.takeCue());
-    if (this.assignment.isHurried) this.after(HURRIED_CHOICE_MS, () => this.chooseIfHurried());
+    if (question === CUE) this.#after(0, () => this.#takeCue());
+    if (this.#assignment.isHurried) this.#after(HURRIED_CHOICE_MS, () => this.#chooseIfHurried());
     const letNodeChoose = () => choose(fallback(), /* isByNode */ true);
-    if (limitMs !== null) this.after(limitMs, letNodeChoose);
+    if (limitMs !== null) this.#after(limitMs, letNodeChoose);
 
     const simulateStudent = () => {
       if (!environment.isSimulated || !simulate) return;
-      this.after(THINK_TIME_MS.min + (THINK_TIME_MS.max - THINK_TIME_MS.min) * host.random(), () => {
+      this.#after(THINK_TIME_MS.min + (THINK_TIME_MS.max - THINK_TIME_MS.min) * host.random(), () => {
         const choice = simulatedChoice();
         if (choice !== undefined) choose(choice, /* isByNode */ false);
       });
@@ -555,13 +563,13 @@ class RunningRound {
       if (openQuestions.has(open) && (isDefault || choiceTime === 'unlimited')) letNodeChoose();
     };
     if (planned === undefined) simulateStudent();
-    else this.after(planned.afterMs, () => followPlan(planned));
+    else this.#after(planned.afterMs, () => followPlan(planned));
     return open.withdraw;
   }
 
-  private choiceTimeFor(question: string): ChoiceTime {
-    const { isSimulated, choiceTime } = this.environment;
-    const countdown = this.lab.choices[question]?.countdown;
+  #choiceTimeFor(question: string): ChoiceTime {
+    const { isSimulated, choiceTime } = this.#environment;
+    const countdown = this.#lab.choices[question]?.countdown;
     if (isSimulated || countdown === 'fixed') return 'usual';
     return countdown === 'adjustable' ? (choiceTime?.() ?? 'usual') : 'unlimited';
   }
@@ -570,22 +578,22 @@ class RunningRound {
    * Saves what the node has chosen for a real student, so that their page still knows it after a reload.
    * @param json null if the student has chosen
    */
-  private saveNodeChoice(question: string, json: string | null): void {
-    if (this.environment.isSimulated) return;
-    const key = nodeChoicesKeyOf(this.assignment.number);
-    const saved = (this.host.disk.get(key) ?? {}) as NodeChoices;
+  #saveNodeChoice(question: string, json: string | null): void {
+    if (this.#environment.isSimulated) return;
+    const key = nodeChoicesKeyOf(this.#assignment.number);
+    const saved = (this.#host.disk.get(key) ?? {}) as NodeChoices;
     if ((saved[question] ?? null) === json) return;
-    this.host.disk.put(key, { ...saved, [question]: json });
+    this.#host.disk.put(key, { ...saved, [question]: json });
   }
 
   /**
    * Lets the teacher see which students still have to choose. Simulated students never keep the class waiting. Nor does
    * a button that breaks the rules.
    */
-  private recordWhetherOpen(question: string): void {
-    if (this.environment.isSimulated || this.lab.choices[question]?.breaksRules) return;
-    const isOpen = [...this.openQuestions].some((open) => open.question === question);
-    this.host.record('asked', { round: this.assignment.number, question, isOpen });
+  #recordWhetherOpen(question: string): void {
+    if (this.#environment.isSimulated || this.#lab.choices[question]?.breaksRules) return;
+    const isOpen = [...this.#openQuestions].some((open) => open.question === question);
+    this.#host.record('asked', { round: this.#assignment.number, question, isOpen });
   }
 }
 

@@ -31,60 +31,60 @@ export interface LabTree {
  * null as its value. The branch is removed when the round ends.
  */
 export class RoundTree implements LabTree {
-  private readonly tree: TreeClient;
-  private readonly root: string;
-  private isOver = false;
+  readonly #tree: TreeClient;
+  readonly #root: string;
+  #isOver = false;
 
   constructor(tree: TreeClient, root: string) {
-    this.tree = tree;
-    this.root = root;
+    this.#tree = tree;
+    this.#root = root;
   }
 
   create(name: string, options: CreateOptions, onEnd: (name: string | null) => void): void {
-    this.tree.create(
-      `${this.root}/${name}`,
+    this.#tree.create(
+      `${this.#root}/${name}`,
       null,
       { numbered: options.numbered, ephemeral: !options.lasting },
       (outcome) => {
-        if (this.isOver) return;
+        if (this.#isOver) return;
         // `no-place` means that the parent doesn't exist yet.
-        if (isRefused(outcome, 'no-place')) return this.createRoot(() => this.create(name, options, onEnd));
+        if (isRefused(outcome, 'no-place')) return this.#createRoot(() => this.create(name, options, onEnd));
         const path = 'ok' in outcome && outcome.ok ? (outcome.value as string) : null;
-        onEnd(path?.slice(this.root.length + 1) ?? null);
+        onEnd(path?.slice(this.#root.length + 1) ?? null);
       },
     );
   }
 
   remove(name: string): void {
-    this.tree.remove(`${this.root}/${name}`, /* deep */ false, () => {});
+    this.#tree.remove(`${this.#root}/${name}`, /* deep */ false, () => {});
   }
 
   look(name: string, onEnd: (names: readonly string[], version: number) => void): void {
-    this.tree.look(this.root, (outcome) => {
-      if (this.isOver) return;
+    this.#tree.look(this.#root, (outcome) => {
+      if (this.#isOver) return;
       const rootEntry = entryOf(outcome);
       if (name === '') return onEnd(rootEntry?.children ?? [], rootEntry?.version ?? 0);
-      this.tree.look(`${this.root}/${name}`, (entryOutcome) => {
-        if (!this.isOver) onEnd(rootEntry?.children ?? [], entryOf(entryOutcome)?.version ?? 0);
+      this.#tree.look(`${this.#root}/${name}`, (entryOutcome) => {
+        if (!this.#isOver) onEnd(rootEntry?.children ?? [], entryOf(entryOutcome)?.version ?? 0);
       });
     });
   }
 
   watch(name: string, version: number, onChange: () => void): void {
-    this.tree.watch(name === '' ? this.root : `${this.root}/${name}`, version, () => {
-      if (!this.isOver) onChange();
+    this.#tree.watch(name === '' ? this.#root : `${this.#root}/${name}`, version, () => {
+      if (!this.#isOver) onChange();
     });
   }
 
   end(): void {
-    this.isOver = true;
-    this.tree.remove(this.root, /* deep */ true, () => {});
+    this.#isOver = true;
+    this.#tree.remove(this.#root, /* deep */ true, () => {});
   }
 
   /** For all but the first node, this fails because the root already exists, and that's fine. */
-  private createRoot(onCreated: () => void): void {
-    this.tree.create(this.root, null, {}, () => {
-      if (!this.isOver) onCreated();
+  #createRoot(onCreated: () => void): void {
+    this.#tree.create(this.#root, null, {}, () => {
+      if (!this.#isOver) onCreated();
     });
   }
 }

@@ -160,28 +160,28 @@ export type RoundReports = Pick<
  * late, twice and in any order. To show any moment, a replay adds the events before it.
  */
 export class RoundState {
-  private readonly lab: TeamLab;
-  private readonly round: Round;
-  private readonly onInvalidReport: (event: TraceEvent) => void;
-  private readonly nodes = new Map<NodeId, NodeRecord>();
-  private readonly goneNodes: Set<NodeId>;
-  private changeCount = 0;
+  readonly #lab: TeamLab;
+  readonly #round: Round;
+  readonly #onInvalidReport: (event: TraceEvent) => void;
+  readonly #nodes = new Map<NodeId, NodeRecord>();
+  readonly #goneNodes: Set<NodeId>;
+  #changeCount = 0;
   /** Checking a report takes time, so an event that is added again is skipped. */
-  private readonly addedEvents = new WeakSet<TraceEvent>();
+  readonly #addedEvents = new WeakSet<TraceEvent>();
 
   constructor(lab: TeamLab, round: Round, onInvalidReport: (event: TraceEvent) => void = () => {}) {
-    this.onInvalidReport = onInvalidReport;
-    this.lab = lab;
-    this.round = round;
-    this.goneNodes = new Set(round.gone);
+    this.#onInvalidReport = onInvalidReport;
+    this.#lab = lab;
+    this.#round = round;
+    this.#goneNodes = new Set(round.gone);
   }
 
   add(event: TraceEvent): void {
-    if (this.addedEvents.has(event)) return;
-    this.addedEvents.add(event);
-    this.changeCount += 1;
+    if (this.#addedEvents.has(event)) return;
+    this.#addedEvents.add(event);
+    this.#changeCount += 1;
     const { node, type } = event;
-    const record = this.recordOf(node);
+    const record = this.#recordOf(node);
     const keepLatest = (latestValues: Map<string, LatestValue>, key: string, value: unknown) => {
       const tick = tickOf(event);
       if ((latestValues.get(key)?.tick ?? -1) >= tick) return;
@@ -192,9 +192,9 @@ export class RoundState {
     const beginsPause = type === 'pause' && event.lengthMs === null;
     if (type === 'crash' || beginsPause) keepLatest(record.facts, 'down', true);
     if (type === 'start' || type === 'resume') keepLatest(record.facts, 'up', true);
-    if (type !== 'annotation' || event.protocol !== this.lab.name) return;
+    if (type !== 'annotation' || event.protocol !== this.#lab.name) return;
     const { detail } = event;
-    if (detail['round'] !== this.round.number) return;
+    if (detail['round'] !== this.#round.number) return;
     // `lab-node.ts` records these annotations: `ready` when a node joins the round, and `out` when it leaves for good.
     // `isBack` means that it joins again after a restart.
     if (event.kind === 'ready') {
@@ -203,35 +203,35 @@ export class RoundState {
       record.cachedView = null;
       keepLatest(record.facts, 'ready', true);
     }
-    if (event.kind === 'out') this.goneNodes.add(node);
+    if (event.kind === 'out') this.#goneNodes.add(node);
     if (event.kind === 'own code') {
       const code = parseChangedFiles(detail['code']);
-      if (code === null) this.rejectReport(event);
+      if (code === null) this.#rejectReport(event);
       else keepLatest(record.facts, 'own code', code);
     }
     const question = String(detail['question']);
-    const isLabQuestion = Object.hasOwn(this.lab.choices, question);
+    const isLabQuestion = Object.hasOwn(this.#lab.choices, question);
     if (event.kind === 'asked' && isLabQuestion) keepLatest(record.isOpenByQuestion, question, detail['isOpen']);
     // A question that the protocol has withdrawn has no choice.
     if (event.kind === 'chose' && isLabQuestion && typeof detail['choice'] === 'string')
       keepLatest(record.nodeChoiceByQuestion, question, detail['isByNode'] === true ? detail['choice'] : null);
     if (event.kind !== REPORT_KIND) return;
-    const report = parseReport(detail, this.lab);
-    if (report === null) this.rejectReport(event);
+    const report = parseReport(detail, this.#lab);
+    if (report === null) this.#rejectReport(event);
     else for (const [field, value] of Object.entries(report)) keepLatest(record.reported, field, value);
   }
 
   /** Nobody waits for a node that reports nonsense, as if it had left. */
-  private rejectReport(event: TraceEvent): void {
-    this.goneNodes.add(event.node);
-    this.onInvalidReport(event);
+  #rejectReport(event: TraceEvent): void {
+    this.#goneNodes.add(event.node);
+    this.#onInvalidReport(event);
   }
 
   /** The choices that players have been asked to make. A node that restarts forgets those that were open. */
   get choices(): readonly AskedChoice[] {
-    return this.round.groups.flat().flatMap((id) => {
-      if (this.goneNodes.has(id)) return [];
-      const { isOpenByQuestion, facts } = this.recordOf(id);
+    return this.#round.groups.flat().flatMap((id) => {
+      if (this.#goneNodes.has(id)) return [];
+      const { isOpenByQuestion, facts } = this.#recordOf(id);
       const joinedTick = facts.get('ready')?.tick ?? 0;
       return [...isOpenByQuestion].map(([question, { value, tick }]) => ({
         id,
@@ -247,63 +247,63 @@ export class RoundState {
 
   /** Null for a node that only watches. */
   playerView(id: NodeId): PlayerView<AnyLabTypes> | null {
-    const group = this.round.groups.find((each) => each.includes(id));
-    return group ? this.viewOf(id, group) : null;
+    const group = this.#round.groups.find((each) => each.includes(id));
+    return group ? this.#viewOf(id, group) : null;
   }
 
   /** The round goes on without this node. */
   leave(id: NodeId): void {
-    if (this.goneNodes.has(id)) return;
-    this.goneNodes.add(id);
-    this.changeCount += 1;
+    if (this.#goneNodes.has(id)) return;
+    this.#goneNodes.add(id);
+    this.#changeCount += 1;
   }
 
   /** Rises with every change, so readers can cache what they derive from this state. */
   get revision(): number {
-    return this.changeCount;
+    return this.#changeCount;
   }
 
   /** Sorted, so that two pages that have heard the same agree. */
   get gone(): readonly NodeId[] {
-    return [...this.goneNodes].sort();
+    return [...this.#goneNodes].sort();
   }
 
   /** Whether everyone who is still here has started the round. */
   get areReady(): boolean {
-    return this.round.groups.flat().every((id) => this.isReady(id));
+    return this.#round.groups.flat().every((id) => this.isReady(id));
   }
 
   /** Whether this node has started the round, or has left it. */
   isReady(id: NodeId): boolean {
-    return this.goneNodes.has(id) || this.recordOf(id).startTick < Infinity;
+    return this.#goneNodes.has(id) || this.#recordOf(id).startTick < Infinity;
   }
 
   /** The groups that still have everyone they need. If there are none, the round can't end. */
   groups(): readonly PlayerGroup<AnyLabTypes>[] {
-    const isHere = (id: NodeId) => !this.goneNodes.has(id);
-    const { needs, specialRoles } = this.lab.group;
-    return this.round.groups.flatMap((ids) => {
-      const group = ids.filter(isHere).map((id) => this.viewOf(id, ids)) as unknown as PlayerGroup<AnyLabTypes>;
-      if (group.length < minGroupSize(this.lab)) return [];
+    const isHere = (id: NodeId) => !this.#goneNodes.has(id);
+    const { needs, specialRoles } = this.#lab.group;
+    return this.#round.groups.flatMap((ids) => {
+      const group = ids.filter(isHere).map((id) => this.#viewOf(id, ids)) as unknown as PlayerGroup<AnyLabTypes>;
+      if (group.length < minGroupSize(this.#lab)) return [];
       // A group of a fixed size needs all its members. Any other group only needs its special roles, which come first.
-      const neededIds = hasFixedSize(this.lab) ? ids : ids.slice(0, specialRoles);
+      const neededIds = hasFixedSize(this.#lab) ? ids : ids.slice(0, specialRoles);
       const canFinish = typeof needs === 'function' ? needs(group) : neededIds.every(isHere);
       return canFinish ? [group] : [];
     });
   }
 
-  private recordOf(id: NodeId): NodeRecord {
-    let record = this.nodes.get(id);
-    if (record === undefined) this.nodes.set(id, (record = new NodeRecord()));
+  #recordOf(id: NodeId): NodeRecord {
+    let record = this.#nodes.get(id);
+    if (record === undefined) this.#nodes.set(id, (record = new NodeRecord()));
     return record;
   }
 
-  private viewOf(id: NodeId, group: readonly NodeId[]): PlayerView<AnyLabTypes> {
-    const record = this.recordOf(id);
-    return (record.cachedView ??= this.buildView(record, id, group));
+  #viewOf(id: NodeId, group: readonly NodeId[]): PlayerView<AnyLabTypes> {
+    const record = this.#recordOf(id);
+    return (record.cachedView ??= this.#buildView(record, id, group));
   }
 
-  private buildView(
+  #buildView(
     { reported, facts, nodeChoiceByQuestion, startTick, hasReturned }: NodeRecord,
     id: NodeId,
     group: readonly NodeId[],
@@ -315,7 +315,7 @@ export class RoundState {
       id,
       group,
       indexInGroup: group.indexOf(id),
-      secret: this.round.secrets[id],
+      secret: this.#round.secrets[id],
       reported: Object.fromEntries([...reported].map(([field, { value }]) => [field, value])),
       reportedAt: Object.fromEntries([...reported].map(([field, { at }]) => [field, at])),
       ownCode: (facts.get('own code')?.value as ChangedFiles | undefined) ?? null,

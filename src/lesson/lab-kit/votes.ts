@@ -32,18 +32,18 @@ type Asked = Pick<VotedActivity, 'number' | 'question'>;
 
 /** Each student's latest vote. Events may arrive late, twice and in any order. */
 export class Votes {
-  private readonly latest = new Map<NodeId, { readonly tick: Tick; readonly round: unknown; readonly text: unknown }>();
+  readonly #latest = new Map<NodeId, { readonly tick: Tick; readonly round: unknown; readonly text: unknown }>();
 
   add(event: TraceEvent): void {
     if (event.type !== 'annotation' || event.kind !== VOTE_KIND) return;
     const { round, text } = event.detail;
     const tick = tickOf(event);
-    if (tick > (this.latest.get(event.node)?.tick ?? -1)) this.latest.set(event.node, { tick, round, text });
+    if (tick > (this.#latest.get(event.node)?.tick ?? -1)) this.#latest.set(event.node, { tick, round, text });
   }
 
   /** Only the answers that this question offers count. */
   byStudent({ number, question }: Asked): ReadonlyMap<NodeId, string> {
-    const votes = [...this.latest].flatMap(([id, { round, text }]) => {
+    const votes = [...this.#latest].flatMap(([id, { round, text }]) => {
       const answer = round === number ? question?.answers.find((offered) => offered === text) : undefined;
       return answer === undefined ? [] : [[id, answer] as const];
     });

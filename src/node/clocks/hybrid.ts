@@ -24,36 +24,36 @@ export const MAX_PHYSICAL: Milliseconds = 2 ** 48 - 1;
 export const MAX_AHEAD_MS: Milliseconds = 60_000;
 
 export class HybridClock {
-  private readonly wallClock: () => Milliseconds;
-  private time: HybridTime = { physical: 0, logical: 0 };
+  readonly #wallClock: () => Milliseconds;
+  #time: HybridTime = { physical: 0, logical: 0 };
 
   constructor(wallClock: () => Milliseconds) {
-    this.wallClock = wallClock;
+    this.#wallClock = wallClock;
   }
 
   tick(): HybridTime {
-    return this.advance(this.time, this.physicalTime());
+    return this.#advance(this.#time, this.#physicalTime());
   }
 
   /** Ticks for the receipt of a message. A `sentAt` that is over `MAX_AHEAD_MS` ahead of the wall clock is ignored. */
   receive(sentAt: HybridTime): HybridTime {
-    const wallClockMs = this.physicalTime();
+    const wallClockMs = this.#physicalTime();
     const isPlausible = sentAt.physical - wallClockMs <= MAX_AHEAD_MS;
-    const isLater = compareHybrid(sentAt, this.time) > 0;
-    return this.advance(isPlausible && isLater ? sentAt : this.time, wallClockMs);
+    const isLater = compareHybrid(sentAt, this.#time) > 0;
+    return this.#advance(isPlausible && isLater ? sentAt : this.#time, wallClockMs);
   }
 
   /** The first time after `past` that isn't behind the wall clock. */
-  private advance(past: HybridTime, wallClockMs: Milliseconds): HybridTime {
-    if (wallClockMs > past.physical) this.time = { physical: wallClockMs, logical: 0 };
-    else if (past.logical < MAX_LOGICAL) this.time = { ...past, logical: past.logical + 1 };
+  #advance(past: HybridTime, wallClockMs: Milliseconds): HybridTime {
+    if (wallClockMs > past.physical) this.#time = { physical: wallClockMs, logical: 0 };
+    else if (past.logical < MAX_LOGICAL) this.#time = { ...past, logical: past.logical + 1 };
     // The logical part is full. Being a millisecond ahead is better than losing the order.
-    else this.time = { physical: past.physical + 1, logical: 0 };
-    return this.time;
+    else this.#time = { physical: past.physical + 1, logical: 0 };
+    return this.#time;
   }
 
-  private physicalTime(): Milliseconds {
-    return hybridTimeOf(this.wallClock()).physical;
+  #physicalTime(): Milliseconds {
+    return hybridTimeOf(this.#wallClock()).physical;
   }
 }
 

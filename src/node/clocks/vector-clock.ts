@@ -49,37 +49,37 @@ export const MAX_VECTOR_ENTRIES = MAX_KNOWN_NODES;
 export const MAX_CLOCK_ENTRIES = 32;
 
 export class VectorClock {
-  private readonly self: NodeId;
-  private readonly ticks: Map<NodeId, Tick>;
+  readonly #self: NodeId;
+  readonly #ticks: Map<NodeId, Tick>;
   /** A cache of `ticks` as an object. Null until `toJson` needs it, and again whenever an entry is added or evicted. */
-  private json: { [node: string]: Tick } | null = null;
+  #json: { [node: string]: Tick } | null = null;
 
   constructor(self: NodeId, incarnation: Incarnation) {
-    this.self = self;
-    this.ticks = new Map([[self, baseTickOf(incarnation)]]);
+    this.#self = self;
+    this.#ticks = new Map([[self, baseTickOf(incarnation)]]);
   }
 
   /** The clock's own map, not a copy: it changes with every event. */
   get now(): Vector {
-    return this.ticks;
+    return this.#ticks;
   }
 
   get entries(): VectorEntries {
-    return { ids: [...this.ticks.keys()], ticks: [...this.ticks.values()] };
+    return { ids: [...this.#ticks.keys()], ticks: [...this.#ticks.values()] };
   }
 
   get ownEntry(): VectorEntries {
-    return { ids: [this.self], ticks: [this.ticks.get(this.self)!] };
+    return { ids: [this.#self], ticks: [this.#ticks.get(this.#self)!] };
   }
 
   /** A copy for a trace event. Copies of one cached object share their shape, so they're small and quickly made. */
   toJson(): { [node: string]: Tick } {
-    this.json ??= Object.fromEntries(this.ticks);
-    return { ...this.json };
+    this.#json ??= Object.fromEntries(this.#ticks);
+    return { ...this.#json };
   }
 
   tick(): void {
-    this.set(this.self, this.ticks.get(this.self)! + 1);
+    this.#set(this.#self, this.#ticks.get(this.#self)! + 1);
   }
 
   /**
@@ -87,13 +87,14 @@ export class VectorClock {
    * recently.
    */
   receive(from: NodeId, vector: VectorEntries): void {
-    const { ticks, self } = this;
+    const ticks = this.#ticks;
+    const self = this.#self;
     const tick = Math.max(ticks.get(from) ?? 0, vector.ticks[vector.ids.indexOf(from)] ?? 0);
     this.merge(vector);
     if (ticks.size < MAX_CLOCK_ENTRIES || from === self || tick === 0) return;
     // The map is in order of insertion, so deleting and setting the sender's entry makes it the most recent.
     if (!ticks.delete(from)) ticks.delete([...ticks.keys()].find((id) => id !== self)!);
-    this.set(from, tick);
+    this.#set(from, tick);
   }
 
   /**
@@ -103,15 +104,15 @@ export class VectorClock {
   merge({ ids, ticks }: VectorEntries): void {
     for (let i = 0; i < ids.length; i++) {
       const id = ids[i]!;
-      const current = this.ticks.get(id);
-      if (id === this.self || ticks[i]! <= (current ?? 0)) continue;
-      if (current !== undefined || this.ticks.size < MAX_CLOCK_ENTRIES) this.set(id, ticks[i]!);
+      const current = this.#ticks.get(id);
+      if (id === this.#self || ticks[i]! <= (current ?? 0)) continue;
+      if (current !== undefined || this.#ticks.size < MAX_CLOCK_ENTRIES) this.#set(id, ticks[i]!);
     }
   }
 
-  private set(id: NodeId, tick: Tick): void {
-    this.ticks.set(id, tick);
-    if (this.json?.[id] === undefined) this.json = null;
-    else this.json[id] = tick;
+  #set(id: NodeId, tick: Tick): void {
+    this.#ticks.set(id, tick);
+    if (this.#json?.[id] === undefined) this.#json = null;
+    else this.#json[id] = tick;
   }
 }

@@ -36,8 +36,8 @@ const EMPTY_ACCOUNT: EventAccount = { told: 0, leftOut: 0, lost: 0, level: 0 };
 /** Adds up each node's summaries, and remembers which sampling level it used when. */
 export class EventAccounts {
   readonly accounts = new Map<NodeId, EventAccount>();
-  private readonly levels = new Map<NodeId, ValueOverTime<number>>();
-  private readonly reportedUntil = new Map<NodeId, Milliseconds>();
+  readonly #levels = new Map<NodeId, ValueOverTime<number>>();
+  readonly #reportedUntil = new Map<NodeId, Milliseconds>();
 
   add(node: NodeId, { at, level, events, leftOut, lost }: BatchSummary): void {
     const account = this.accounts.get(node);
@@ -51,13 +51,13 @@ export class EventAccounts {
       lost: totals.lost + lost,
       level,
     });
-    if (account === undefined) this.levels.set(node, new ValueOverTime());
+    if (account === undefined) this.#levels.set(node, new ValueOverTime());
     if (account?.level !== level) {
       // A batch's level applies from the previous batch on. Changes at the same time need no particular order.
       const order = 0;
-      this.levels.get(node)!.set(this.reportedUntil.get(node) ?? at, order, level);
+      this.#levels.get(node)!.set(this.#reportedUntil.get(node) ?? at, order, level);
     }
-    this.reportedUntil.set(node, at);
+    this.#reportedUntil.set(node, at);
   }
 
   /**
@@ -66,7 +66,7 @@ export class EventAccounts {
    */
   levelAt(node: NodeId, time: Milliseconds): number {
     if (this.accounts.size === 0) return 0;
-    return this.levels.get(node)?.at(time) ?? Infinity;
+    return this.#levels.get(node)?.at(time) ?? Infinity;
   }
 }
 

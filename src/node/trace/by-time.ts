@@ -10,49 +10,49 @@ const HALF_CHUNK = 256;
  * single long array would have to be moved whenever its oldest item is removed.
  */
 export class ByTime<T> {
-  private readonly timeOf: (item: T) => Milliseconds;
+  readonly #timeOf: (item: T) => Milliseconds;
   /** In order of time. No chunk is empty. */
-  private readonly chunks: T[][] = [];
+  readonly #chunks: T[][] = [];
   size = 0;
 
   constructor(timeOf: (item: T) => Milliseconds) {
-    this.timeOf = timeOf;
+    this.#timeOf = timeOf;
   }
 
   get first(): T | undefined {
-    return this.chunks[0]?.[0];
+    return this.#chunks[0]?.[0];
   }
 
   get last(): T | undefined {
-    return this.chunks.at(-1)?.at(-1);
+    return this.#chunks.at(-1)?.at(-1);
   }
 
   /** Inserts an item, after any others with the same time. */
   add(item: T): void {
-    const time = this.timeOf(item);
+    const time = this.#timeOf(item);
     this.size += 1;
-    const index = this.chunkForInsert(time);
-    const chunk = this.chunks[index];
+    const index = this.#chunkForInsert(time);
+    const chunk = this.#chunks[index];
     if (chunk === undefined) {
-      this.chunks.push([item]);
+      this.#chunks.push([item]);
       return;
     }
-    const position = firstIndexWhere(chunk.length, (i) => this.timeOf(chunk[i]!) > time);
+    const position = firstIndexWhere(chunk.length, (i) => this.#timeOf(chunk[i]!) > time);
     if (position === chunk.length) chunk.push(item);
     else chunk.splice(position, 0, item);
-    if (chunk.length > 2 * HALF_CHUNK) this.chunks.splice(index + 1, 0, chunk.splice(HALF_CHUNK));
+    if (chunk.length > 2 * HALF_CHUNK) this.#chunks.splice(index + 1, 0, chunk.splice(HALF_CHUNK));
   }
 
   remove(item: T): void {
-    const time = this.timeOf(item);
-    for (let index = this.chunkForSearch(time); index < this.chunks.length; index++) {
-      const chunk = this.chunks[index]!;
-      if (this.timeOf(chunk[0]!) > time) return;
-      const from = firstIndexWhere(chunk.length, (i) => this.timeOf(chunk[i]!) >= time);
+    const time = this.#timeOf(item);
+    for (let index = this.#chunkForSearch(time); index < this.#chunks.length; index++) {
+      const chunk = this.#chunks[index]!;
+      if (this.#timeOf(chunk[0]!) > time) return;
+      const from = firstIndexWhere(chunk.length, (i) => this.#timeOf(chunk[i]!) >= time);
       const position = chunk.indexOf(item, from);
       if (position < 0) continue;
       chunk.splice(position, 1);
-      if (chunk.length === 0) this.chunks.splice(index, 1);
+      if (chunk.length === 0) this.#chunks.splice(index, 1);
       this.size -= 1;
       return;
     }
@@ -61,11 +61,11 @@ export class ByTime<T> {
   /** The items after `from`, up to and including `to`. */
   between(from: Milliseconds, to: Milliseconds): T[] {
     const items: T[] = [];
-    for (let index = this.chunkForInsert(from); index < this.chunks.length; index++) {
-      const chunk = this.chunks[index]!;
-      if (this.timeOf(chunk[0]!) > to) break;
-      const start = firstIndexWhere(chunk.length, (i) => this.timeOf(chunk[i]!) > from);
-      for (let i = start; i < chunk.length && this.timeOf(chunk[i]!) <= to; i++) {
+    for (let index = this.#chunkForInsert(from); index < this.#chunks.length; index++) {
+      const chunk = this.#chunks[index]!;
+      if (this.#timeOf(chunk[0]!) > to) break;
+      const start = firstIndexWhere(chunk.length, (i) => this.#timeOf(chunk[i]!) > from);
+      for (let i = start; i < chunk.length && this.#timeOf(chunk[i]!) <= to; i++) {
         items.push(chunk[i]!);
       }
     }
@@ -74,35 +74,35 @@ export class ByTime<T> {
 
   /** The first item that is later than `time`. */
   after(time: Milliseconds): T | undefined {
-    const index = this.chunkForInsert(time);
-    const chunk = this.chunks[index];
+    const index = this.#chunkForInsert(time);
+    const chunk = this.#chunks[index];
     if (chunk === undefined) return undefined;
-    const position = firstIndexWhere(chunk.length, (i) => this.timeOf(chunk[i]!) > time);
-    return chunk[position] ?? this.chunks[index + 1]?.[0];
+    const position = firstIndexWhere(chunk.length, (i) => this.#timeOf(chunk[i]!) > time);
+    return chunk[position] ?? this.#chunks[index + 1]?.[0];
   }
 
   /** The last item that is earlier than `time`. */
   before(time: Milliseconds): T | undefined {
-    const chunk = this.chunks[this.chunkForSearch(time)];
+    const chunk = this.#chunks[this.#chunkForSearch(time)];
     if (chunk === undefined) return undefined;
-    return chunk[firstIndexWhere(chunk.length, (i) => this.timeOf(chunk[i]!) >= time) - 1];
+    return chunk[firstIndexWhere(chunk.length, (i) => this.#timeOf(chunk[i]!) >= time) - 1];
   }
 
   /** The index of the first chunk that may hold items of this time or later. */
-  private chunkForSearch(time: Milliseconds): number {
-    return Math.max(0, firstIndexWhere(this.chunks.length, (i) => this.chunkStart(i) >= time) - 1);
+  #chunkForSearch(time: Milliseconds): number {
+    return Math.max(0, firstIndexWhere(this.#chunks.length, (i) => this.#chunkStart(i) >= time) - 1);
   }
 
   /** The index of the chunk in which a new item of this time belongs. */
-  private chunkForInsert(time: Milliseconds): number {
+  #chunkForInsert(time: Milliseconds): number {
     // Most items are recent.
-    const lastIndex = this.chunks.length - 1;
-    if (lastIndex >= 0 && this.chunkStart(lastIndex) <= time) return lastIndex;
-    return Math.max(0, firstIndexWhere(this.chunks.length, (i) => this.chunkStart(i) > time) - 1);
+    const lastIndex = this.#chunks.length - 1;
+    if (lastIndex >= 0 && this.#chunkStart(lastIndex) <= time) return lastIndex;
+    return Math.max(0, firstIndexWhere(this.#chunks.length, (i) => this.#chunkStart(i) > time) - 1);
   }
 
-  private chunkStart(index: number): Milliseconds {
-    return this.timeOf(this.chunks[index]![0]!);
+  #chunkStart(index: number): Milliseconds {
+    return this.#timeOf(this.#chunks[index]![0]!);
   }
 }
 

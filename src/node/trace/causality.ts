@@ -14,66 +14,66 @@ export const MAX_INDEXED_EVENTS = 100_000;
  * An event's tick is its node's own entry in its vector clock. To compare many events with one, get its `cone` once.
  */
 export class Causality {
-  private readonly histories = new Map<NodeId, NodeHistory>();
-  private readonly messages = new MessageMatcher();
-  private readonly retained: RingBuffer<TraceEvent>;
-  private readonly onEvict: (event: TraceEvent) => void;
+  readonly #histories = new Map<NodeId, NodeHistory>();
+  readonly #messages = new MessageMatcher();
+  readonly #retained: RingBuffer<TraceEvent>;
+  readonly #onEvict: (event: TraceEvent) => void;
 
   /** @param onEvict called with each event that made room for a newer one */
   constructor(capacity = MAX_INDEXED_EVENTS, onEvict: (event: TraceEvent) => void = () => {}) {
-    this.retained = new RingBuffer(capacity);
-    this.onEvict = onEvict;
+    this.#retained = new RingBuffer(capacity);
+    this.#onEvict = onEvict;
   }
 
   /** Returns false for a duplicate. */
   add(event: TraceEvent): boolean {
-    if (!this.historyOf(event.node).add(event)) return false;
-    this.messages.add(event);
-    const evicted = this.retained.put(event);
-    if (evicted !== undefined) this.remove(evicted);
+    if (!this.#historyOf(event.node).add(event)) return false;
+    this.#messages.add(event);
+    const evicted = this.#retained.put(event);
+    if (evicted !== undefined) this.#remove(evicted);
     return true;
   }
 
   /** Each node with its events, in the order they happened. */
   *rows(): Generator<readonly [node: NodeId, events: readonly TraceEvent[]]> {
-    for (const [node, { events }] of this.histories) yield [node, events];
+    for (const [node, { events }] of this.#histories) yield [node, events];
   }
 
   eventsOf(node: NodeId): readonly TraceEvent[] {
-    return this.histories.get(node)?.events ?? [];
+    return this.#histories.get(node)?.events ?? [];
   }
 
   cone(event: TraceEvent): Cone {
-    return new Cone(event, this.histories);
+    return new Cone(event, this.#histories);
   }
 
   /** `before` if `a` happened before `b`. */
   order(a: TraceEvent, b: TraceEvent): CausalOrder {
-    if (isBefore(a, b, this.histories)) return 'before';
-    if (isBefore(b, a, this.histories)) return 'after';
+    if (isBefore(a, b, this.#histories)) return 'before';
+    if (isBefore(b, a, this.#histories)) return 'after';
     return a.node === b.node ? 'equal' : 'concurrent';
   }
 
   sendOf(receive: ReceiveEvent): SendEvent | undefined {
-    return this.messages.sendOf(receive);
+    return this.#messages.sendOf(receive);
   }
 
   receiptsOf(send: SendEvent): readonly ReceiveEvent[] {
-    return this.messages.receiptsOf(send);
+    return this.#messages.receiptsOf(send);
   }
 
-  private historyOf(node: NodeId): NodeHistory {
-    let history = this.histories.get(node);
-    if (history === undefined) this.histories.set(node, (history = new NodeHistory()));
+  #historyOf(node: NodeId): NodeHistory {
+    let history = this.#histories.get(node);
+    if (history === undefined) this.#histories.set(node, (history = new NodeHistory()));
     return history;
   }
 
-  private remove(event: TraceEvent): void {
-    const history = this.histories.get(event.node)!;
+  #remove(event: TraceEvent): void {
+    const history = this.#histories.get(event.node)!;
     history.remove(event);
-    this.messages.remove(event);
-    if (history.events.length === 0) this.histories.delete(event.node);
-    this.onEvict(event);
+    this.#messages.remove(event);
+    if (history.events.length === 0) this.#histories.delete(event.node);
+    this.#onEvict(event);
   }
 }
 
@@ -86,24 +86,24 @@ type Histories = ReadonlyMap<NodeId, NodeHistory>;
  */
 export class Cone {
   readonly event: TraceEvent;
-  private readonly past: ReadonlyMap<string, Tick>;
-  private readonly future: ReadonlyMap<NodeId, Tick>;
+  readonly #past: ReadonlyMap<string, Tick>;
+  readonly #future: ReadonlyMap<NodeId, Tick>;
 
   constructor(event: TraceEvent, histories: Histories) {
     this.event = event;
-    this.past = causalPast(event, histories);
-    this.future = causalFuture(event, histories);
+    this.#past = causalPast(event, histories);
+    this.#future = causalFuture(event, histories);
   }
 
   /** The last tick of `node` that happened before the event; 0 if there's none. */
   pastUpTo(node: NodeId): Tick {
-    const tick = this.past.get(node) ?? 0;
+    const tick = this.#past.get(node) ?? 0;
     return node === this.event.node ? tick - 1 : tick;
   }
 
   /** The first tick of `node` that happened after the event; `Infinity` if there's none. */
   futureFrom(node: NodeId): Tick {
-    return this.future.get(node) ?? Infinity;
+    return this.#future.get(node) ?? Infinity;
   }
 
   /** `before` if the other event is in the past of this one. */
@@ -164,19 +164,19 @@ function causalFuture(event: TraceEvent, histories: Histories): Map<NodeId, Tick
 }
 
 class RingBuffer<T> {
-  private readonly ring: T[] = [];
-  private readonly capacity: number;
-  private writeIndex = 0;
+  readonly #ring: T[] = [];
+  readonly #capacity: number;
+  #writeIndex = 0;
 
   constructor(capacity: number) {
-    this.capacity = capacity;
+    this.#capacity = capacity;
   }
 
   /** @returns the oldest item, if the new one has overwritten it */
   put(item: T): T | undefined {
-    const oldest = this.ring[this.writeIndex];
-    this.ring[this.writeIndex] = item;
-    this.writeIndex = (this.writeIndex + 1) % this.capacity;
+    const oldest = this.#ring[this.#writeIndex];
+    this.#ring[this.#writeIndex] = item;
+    this.#writeIndex = (this.#writeIndex + 1) % this.#capacity;
     return oldest;
   }
 }

@@ -36,37 +36,37 @@ export class ElectionAnnotations {
   readonly roles = new StateAnnotations(PROTOCOL, 'role');
   /** How much of its log each node knows to be committed. */
   readonly committed = new StateAnnotations(PROTOCOL, 'committed');
-  private readonly logs = new Map<NodeId, ByTime<LogAnnotation>>();
+  readonly #logs = new Map<NodeId, ByTime<LogAnnotation>>();
   /** Each node's latest log is cached, because live pages need it for every frame that they draw. */
-  private readonly latestLogs = new Map<NodeId, LogShape | null>();
+  readonly #latestLogs = new Map<NodeId, LogShape | null>();
 
   add(event: TraceEvent): void {
     if (event.type !== 'annotation' || event.protocol !== PROTOCOL) return;
     this.roles.add(event);
     this.committed.add(event);
     if (event.kind === 'log' || event.kind === 'snapshot')
-      this.addLogAnnotation(event.node, { at: event.at, kind: event.kind, detail: event.detail });
+      this.#addLogAnnotation(event.node, { at: event.at, kind: event.kind, detail: event.detail });
   }
 
   /** Null if the node hadn't reported a log by then. */
   logAt(node: NodeId, time: Milliseconds): LogShape | null {
-    const annotations = this.logs.get(node);
+    const annotations = this.#logs.get(node);
     if (annotations?.last === undefined) return null;
     if (time < annotations.last.at) return replayLog(annotations.between(-Infinity, time));
-    let log = this.latestLogs.get(node);
+    let log = this.#latestLogs.get(node);
     if (log === undefined) {
       log = replayLog(annotations.between(-Infinity, time));
-      this.latestLogs.set(node, log);
+      this.#latestLogs.set(node, log);
     }
     return log;
   }
 
-  private addLogAnnotation(node: NodeId, annotation: LogAnnotation): void {
-    const annotations = this.logs.get(node) ?? new ByTime<LogAnnotation>(({ at }) => at);
-    if (!this.logs.has(node) && this.logs.size >= MAX_TRACKED_NODES) return;
-    this.logs.set(node, annotations);
+  #addLogAnnotation(node: NodeId, annotation: LogAnnotation): void {
+    const annotations = this.#logs.get(node) ?? new ByTime<LogAnnotation>(({ at }) => at);
+    if (!this.#logs.has(node) && this.#logs.size >= MAX_TRACKED_NODES) return;
+    this.#logs.set(node, annotations);
     annotations.add(annotation);
-    this.latestLogs.delete(node);
+    this.#latestLogs.delete(node);
     if (annotations.size > MAX_LOG_ANNOTATIONS) annotations.remove(annotations.first!);
   }
 }

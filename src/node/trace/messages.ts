@@ -24,23 +24,23 @@ export const MAX_EVENTS_PER_MESSAGE = 32;
  * receiver's vector clock knows of can match.
  */
 export class MessageMatcher {
-  private readonly sends = new Map<string, SendEvent[]>();
-  private readonly receipts = new Map<string, ReceiveEvent[]>();
+  readonly #sends = new Map<string, SendEvent[]>();
+  readonly #receipts = new Map<string, ReceiveEvent[]>();
 
   add(event: TraceEvent): void {
-    if (event.type === 'send') addToList(this.sends, keyOfSend(event), event);
-    if (event.type === 'receive') addToList(this.receipts, keyOfReceive(event), event);
+    if (event.type === 'send') addToList(this.#sends, keyOfSend(event), event);
+    if (event.type === 'receive') addToList(this.#receipts, keyOfReceive(event), event);
   }
 
   remove(event: TraceEvent): void {
-    if (event.type === 'send') removeFromList(this.sends, keyOfSend(event), event);
-    if (event.type === 'receive') removeFromList(this.receipts, keyOfReceive(event), event);
+    if (event.type === 'send') removeFromList(this.#sends, keyOfSend(event), event);
+    if (event.type === 'receive') removeFromList(this.#receipts, keyOfReceive(event), event);
   }
 
   /** Undefined if the send wasn't recorded. */
   sendOf(receive: ReceiveEvent): SendEvent | undefined {
     let newest: SendEvent | undefined;
-    for (const send of this.sends.get(keyOfReceive(receive)) ?? []) {
+    for (const send of this.#sends.get(keyOfReceive(receive)) ?? []) {
       if (!mayMatch(send, receive)) continue;
       if (newest === undefined || send.incarnation > newest.incarnation) newest = send;
     }
@@ -49,7 +49,7 @@ export class MessageMatcher {
 
   /** Empty if the message was lost or its arrival not recorded. */
   receiptsOf(send: SendEvent): readonly ReceiveEvent[] {
-    const candidates = this.receipts.get(keyOfSend(send)) ?? [];
+    const candidates = this.#receipts.get(keyOfSend(send)) ?? [];
     return candidates.filter((receive) => this.sendOf(receive) === send);
   }
 }
@@ -112,22 +112,22 @@ const BUCKET_COUNT = 14;
  * they were sent, so a search looks at few messages besides the ones that it returns.
  */
 export class Flights {
-  private readonly buckets: readonly ByTime<Flight>[] = Array.from(
+  readonly #buckets: readonly ByTime<Flight>[] = Array.from(
     { length: BUCKET_COUNT },
     () => new ByTime<Flight>(({ sentAt }) => sentAt),
   );
 
   add(flight: Flight): void {
-    this.buckets[bucketOf(flight)]!.add(flight);
+    this.#buckets[bucketOf(flight)]!.add(flight);
   }
 
   remove(flight: Flight): void {
-    this.buckets[bucketOf(flight)]!.remove(flight);
+    this.#buckets[bucketOf(flight)]!.remove(flight);
   }
 
   /** The messages that were in flight at any time from `from` to `to`, both included. */
   during(from: Milliseconds, to: Milliseconds): Flight[] {
-    return this.buckets.flatMap((flights, index) =>
+    return this.#buckets.flatMap((flights, index) =>
       flights.between(from - bucketLimitMs(index), to).filter((flight) => endTimeOf(flight) >= from),
     );
   }

@@ -13,30 +13,33 @@ export const UNKNOWN_PROTOCOL = '?';
 
 /** The traffic of one protocol. Sizes include the headers. */
 export class TrafficCounters {
-  private messagesSent = 0;
-  private bytesSent = 0;
-  private messagesReceived = 0;
-  private bytesReceived = 0;
-  private readonly dropped = new Map<DropReason, number>();
+  #messagesSent = 0;
+  #bytesSent = 0;
+  #messagesReceived = 0;
+  #bytesReceived = 0;
+  readonly #dropped = new Map<DropReason, number>();
 
   /** @param bytes the size of all these messages together */
   sent(bytes: number, messages = 1): void {
-    this.messagesSent += messages;
-    this.bytesSent += bytes;
+    this.#messagesSent += messages;
+    this.#bytesSent += bytes;
   }
 
   received(bytes: number, messages = 1): void {
-    this.messagesReceived += messages;
-    this.bytesReceived += bytes;
+    this.#messagesReceived += messages;
+    this.#bytesReceived += bytes;
   }
 
   drop(reason: DropReason): void {
-    this.dropped.set(reason, (this.dropped.get(reason) ?? 0) + 1);
+    this.#dropped.set(reason, (this.#dropped.get(reason) ?? 0) + 1);
   }
 
   snapshot() {
-    const { messagesSent, bytesSent, messagesReceived, bytesReceived } = this;
-    const dropped = Object.fromEntries(this.dropped);
+    const messagesSent = this.#messagesSent;
+    const bytesSent = this.#bytesSent;
+    const messagesReceived = this.#messagesReceived;
+    const bytesReceived = this.#bytesReceived;
+    const dropped = Object.fromEntries(this.#dropped);
     return { messagesSent, bytesSent, messagesReceived, bytesReceived, dropped };
   }
 }
@@ -59,29 +62,29 @@ export interface LeftOutCounts {
 
 /** Computes each protocol's `TrafficCounters` from trace events. The caller must filter out duplicate events. */
 export class Traffic {
-  private readonly counters = new Map<string, TrafficCounters>();
+  readonly #counters = new Map<string, TrafficCounters>();
 
   add(event: TraceEvent): void {
-    if (event.type === 'send') this.countersOf(event.protocol).sent(event.bytes);
-    if (event.type === 'receive') this.countersOf(event.protocol).received(event.bytes);
-    if (event.type === 'drop') this.countersOf(event.protocol).drop(event.reason);
+    if (event.type === 'send') this.#countersOf(event.protocol).sent(event.bytes);
+    if (event.type === 'receive') this.#countersOf(event.protocol).received(event.bytes);
+    if (event.type === 'drop') this.#countersOf(event.protocol).drop(event.reason);
   }
 
   addLeftOut(protocol: string, { sent, sentBytes, received, receivedBytes }: LeftOutCounts): void {
-    const counters = this.countersOf(protocol);
+    const counters = this.#countersOf(protocol);
     counters.sent(sentBytes, sent);
     counters.received(receivedBytes, received);
   }
 
   all(): TrafficMetrics {
-    return Object.fromEntries([...this.counters].map(([protocol, counters]) => [protocol, counters.snapshot()]));
+    return Object.fromEntries([...this.#counters].map(([protocol, counters]) => [protocol, counters.snapshot()]));
   }
 
-  private countersOf(protocol: string): TrafficCounters {
-    const isNew = !this.counters.has(protocol);
-    const name = isNew && this.counters.size >= MAX_COUNTED_PROTOCOLS ? UNKNOWN_PROTOCOL : protocol;
-    let counters = this.counters.get(name);
-    if (counters === undefined) this.counters.set(name, (counters = new TrafficCounters()));
+  #countersOf(protocol: string): TrafficCounters {
+    const isNew = !this.#counters.has(protocol);
+    const name = isNew && this.#counters.size >= MAX_COUNTED_PROTOCOLS ? UNKNOWN_PROTOCOL : protocol;
+    let counters = this.#counters.get(name);
+    if (counters === undefined) this.#counters.set(name, (counters = new TrafficCounters()));
     return counters;
   }
 }

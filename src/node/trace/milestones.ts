@@ -39,71 +39,71 @@ const NO_FAULTS: ActiveFaults = { links: [], node: {} };
  * is its position among its node's events, and orders changes that have the same time.
  */
 export class Milestones {
-  private readonly statuses = new Map<NodeId, ValueOverTime<NodeStatus>>();
-  private readonly newestIncarnations = new Map<NodeId, Incarnation>();
-  private readonly activeFaults = new Map<NodeId, ValueOverTime<ActiveFaults>>();
+  readonly #statuses = new Map<NodeId, ValueOverTime<NodeStatus>>();
+  readonly #newestIncarnations = new Map<NodeId, Incarnation>();
+  readonly #activeFaults = new Map<NodeId, ValueOverTime<ActiveFaults>>();
   /** By `node>peer`. */
-  private readonly linkEnds = new Map<string, ValueOverTime<LinkEnd>>();
+  readonly #linkEnds = new Map<string, ValueOverTime<LinkEnd>>();
 
   add(event: TraceEvent): void {
-    const statuses = getOrCreate(this.statuses, event.node, MAX_TRACKED_NODES);
+    const statuses = getOrCreate(this.#statuses, event.node, MAX_TRACKED_NODES);
     if (statuses === undefined) return;
-    this.addStatus(event, statuses);
+    this.#addStatus(event, statuses);
     // The events 'up' and 'down' are about a link, not about the node.
-    if (event.type === 'up') this.addLinkEnd(event, event.peer, { up: true });
-    if (event.type === 'down') this.addLinkEnd(event, event.peer, {});
+    if (event.type === 'up') this.#addLinkEnd(event, event.peer, { up: true });
+    if (event.type === 'down') this.#addLinkEnd(event, event.peer, {});
     // The membership protocol records whether an open link goes through a relay.
     if (event.type === 'annotation' && event.protocol === 'membership' && event.kind === 'relayed')
-      this.addLinkEnd(event, event.detail['peer'] as NodeId, {
+      this.#addLinkEnd(event, event.detail['peer'] as NodeId, {
         up: true,
         relayed: event.detail['isRelayed'] === true,
       });
     // A start clears the faults, since some end with a reload, such as the links that a student has cut. The node
     // records the remaining ones again.
     if (event.type === 'start') {
-      getOrCreate(this.activeFaults, event.node, MAX_TRACKED_NODES)?.set(event.at, tickOf(event), NO_FAULTS);
+      getOrCreate(this.#activeFaults, event.node, MAX_TRACKED_NODES)?.set(event.at, tickOf(event), NO_FAULTS);
     }
     // An `order` event records a change of the faults, and `under` lists those that apply from then on.
     if (event.type === 'order' && event.under !== null) {
-      getOrCreate(this.activeFaults, event.node, MAX_TRACKED_NODES)?.set(event.at, tickOf(event), event.under);
+      getOrCreate(this.#activeFaults, event.node, MAX_TRACKED_NODES)?.set(event.at, tickOf(event), event.under);
     }
   }
 
   statusAt(node: NodeId, time: Milliseconds): NodeStatus {
-    return this.statuses.get(node)?.at(time) ?? NEVER_SEEN;
+    return this.#statuses.get(node)?.at(time) ?? NEVER_SEEN;
   }
 
   runStatesDuring(node: NodeId, from: Milliseconds, to: Milliseconds): RunStateInterval[] {
-    const changes = this.statuses.get(node)?.changes ?? [];
+    const changes = this.#statuses.get(node)?.changes ?? [];
     const times = [...new Set([from, ...changes.map(({ at }) => at).filter((at) => at > from && at < to)])];
     return times.map((time, i) => ({ state: this.statusAt(node, time).state, from: time, to: times[i + 1] ?? to }));
   }
 
   faultsAt(node: NodeId, time: Milliseconds): ActiveFaults {
-    return this.activeFaults.get(node)?.at(time) ?? NO_FAULTS;
+    return this.#activeFaults.get(node)?.at(time) ?? NO_FAULTS;
   }
 
   /** When an incarnation ends, all its links close. */
   isOpen(node: NodeId, peer: NodeId, time: Milliseconds): boolean {
-    const end = this.linkEnds.get(`${node}>${peer}`)?.at(time);
+    const end = this.#linkEnds.get(`${node}>${peer}`)?.at(time);
     if (end === undefined || !end.up) return false;
     const { state, incarnation } = this.statusAt(node, time);
     return end.incarnation === incarnation && (state === 'up' || state === 'paused');
   }
 
   isRelayed(node: NodeId, peer: NodeId, time: Milliseconds): boolean {
-    return this.linkEnds.get(`${node}>${peer}`)?.at(time)?.relayed === true;
+    return this.#linkEnds.get(`${node}>${peer}`)?.at(time)?.relayed === true;
   }
 
   nodes(): IterableIterator<NodeId> {
-    return this.statuses.keys();
+    return this.#statuses.keys();
   }
 
-  private addStatus(event: TraceEvent, statuses: ValueOverTime<NodeStatus>): void {
+  #addStatus(event: TraceEvent, statuses: ValueOverTime<NodeStatus>): void {
     const { at, incarnation } = event;
     const set = (state: RunState, time = at, tick = tickOf(event)) => statuses.set(time, tick, { state, incarnation });
-    const newest = this.newestIncarnations.get(event.node) ?? 0;
-    if (incarnation > newest) this.newestIncarnations.set(event.node, incarnation);
+    const newest = this.#newestIncarnations.get(event.node) ?? 0;
+    if (incarnation > newest) this.#newestIncarnations.set(event.node, incarnation);
     // A node with events is up, even if nobody saw it start.
     if (incarnation > newest || at < statuses.changes[0]!.at) set('up');
     if (event.type === 'start') set('up');
@@ -118,10 +118,10 @@ export class Milestones {
     set('up');
   }
 
-  private addLinkEnd({ node, at, incarnation, sequence }: TraceEvent, peer: NodeId, end: Partial<LinkEnd>): void {
+  #addLinkEnd({ node, at, incarnation, sequence }: TraceEvent, peer: NodeId, end: Partial<LinkEnd>): void {
     const key = `${node}>${peer}`;
     const value = { up: false, relayed: false, incarnation, ...end };
-    getOrCreate(this.linkEnds, key, MAX_LINK_ENDS)?.set(at, tickOf({ incarnation, sequence }), value);
+    getOrCreate(this.#linkEnds, key, MAX_LINK_ENDS)?.set(at, tickOf({ incarnation, sequence }), value);
   }
 }
 

@@ -16,19 +16,19 @@ export class NodeHistory {
 
   /** Returns false for a duplicate. */
   add(event: TraceEvent): boolean {
-    const index = this.countEventsUpTo(tickOf(event));
-    if (this.hasEventAt(index - 1, event)) return false;
+    const index = this.#countEventsUpTo(tickOf(event));
+    if (this.#hasEventAt(index - 1, event)) return false;
     if (index === this.events.length) this.events.push(event);
     else this.events.splice(index, 0, event);
     return true;
   }
 
   remove(event: TraceEvent): void {
-    const index = this.countEventsUpTo(tickOf(event)) - 1;
-    if (this.hasEventAt(index, event)) this.events.splice(index, 1);
+    const index = this.#countEventsUpTo(tickOf(event)) - 1;
+    if (this.#hasEventAt(index, event)) this.events.splice(index, 1);
   }
 
-  private countEventsUpTo(tick: Tick): number {
+  #countEventsUpTo(tick: Tick): number {
     const { events } = this;
     const last = events.at(-1);
     if (last === undefined || tickOf(last) <= tick) return events.length;
@@ -38,7 +38,7 @@ export class NodeHistory {
   /** The last recorded event of each incarnation up to this tick, the newest first. */
   *lastUpTo(tick: Tick): Generator<TraceEvent> {
     for (;;) {
-      const last = this.events[this.countEventsUpTo(tick) - 1];
+      const last = this.events[this.#countEventsUpTo(tick) - 1];
       if (last === undefined) return;
       yield last;
       tick = baseTickOf(last.incarnation);
@@ -52,7 +52,7 @@ export class NodeHistory {
   firstWhere(predicate: (event: TraceEvent) => boolean): TraceEvent | undefined {
     const { events } = this;
     for (let start = 0; start < events.length;) {
-      const end = this.countEventsUpTo(baseTickOf(events[start]!.incarnation + 1));
+      const end = this.#countEventsUpTo(baseTickOf(events[start]!.incarnation + 1));
       const index = firstIndexWhere(end, (i) => predicate(events[i]!), start);
       if (index < end) return events[index];
       start = end;
@@ -60,7 +60,7 @@ export class NodeHistory {
     return undefined;
   }
 
-  private hasEventAt(index: number, event: TraceEvent): boolean {
+  #hasEventAt(index: number, event: TraceEvent): boolean {
     const stored = this.events[index];
     return stored !== undefined && tickOf(stored) === tickOf(event);
   }

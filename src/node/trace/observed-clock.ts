@@ -12,27 +12,27 @@ const WINDOW_MS: Milliseconds = 15_000;
  * millisecond.
  */
 export class ObservedClock {
-  private windowEnd: Milliseconds = -Infinity;
+  #windowEnd: Milliseconds = -Infinity;
   /** The smallest `arrivedAt - sentAt` in the previous window, and in the current one. */
-  private previousMinOffset: Milliseconds = Infinity;
-  private currentMinOffset: Milliseconds = Infinity;
-  private lastCorrected: Milliseconds = -Infinity;
+  #previousMinOffset: Milliseconds = Infinity;
+  #currentMinOffset: Milliseconds = Infinity;
+  #lastCorrected: Milliseconds = -Infinity;
 
   /** Call it for each batch of events. `sentAt` is by the node's clock, `arrivedAt` by the observer's. */
   arrived(sentAt: Milliseconds, arrivedAt: Milliseconds): void {
-    if (arrivedAt >= this.windowEnd) {
-      const isAdjacent = arrivedAt < this.windowEnd + WINDOW_MS;
-      this.previousMinOffset = isAdjacent ? this.currentMinOffset : Infinity;
-      this.currentMinOffset = Infinity;
-      this.windowEnd = arrivedAt + WINDOW_MS;
+    if (arrivedAt >= this.#windowEnd) {
+      const isAdjacent = arrivedAt < this.#windowEnd + WINDOW_MS;
+      this.#previousMinOffset = isAdjacent ? this.#currentMinOffset : Infinity;
+      this.#currentMinOffset = Infinity;
+      this.#windowEnd = arrivedAt + WINDOW_MS;
     }
-    this.currentMinOffset = Math.min(this.currentMinOffset, arrivedAt - sentAt);
+    this.#currentMinOffset = Math.min(this.#currentMinOffset, arrivedAt - sentAt);
   }
 
   /** Converts an event's time. Call it for a node's events in order: results never fall, even if the offset does. */
   correct(at: Milliseconds): Milliseconds {
-    const corrected = at + Math.min(this.previousMinOffset, this.currentMinOffset);
-    this.lastCorrected = Math.max(this.lastCorrected, corrected);
-    return this.lastCorrected;
+    const corrected = at + Math.min(this.#previousMinOffset, this.#currentMinOffset);
+    this.#lastCorrected = Math.max(this.#lastCorrected, corrected);
+    return this.#lastCorrected;
   }
 }

@@ -7,25 +7,25 @@ export const MAX_RECORDED_EVENTS = 10_000;
 
 /** A ring buffer of the newest events. An event's position counts all events ever recorded, from 1, across restarts. */
 export class Recorder {
-  private readonly ring: TraceEvent[] = [];
-  private readonly capacity: number;
+  readonly #ring: TraceEvent[] = [];
+  readonly #capacity: number;
   /** The position of the newest event: how many were ever recorded. */
   end = 0;
   /** Gets each event that has to make room for a newer one. */
   onDrop: (event: TraceEvent) => void = () => {};
 
   constructor(capacity = MAX_RECORDED_EVENTS) {
-    this.capacity = capacity;
+    this.#capacity = capacity;
   }
 
   get dropped(): number {
-    return Math.max(0, this.end - this.capacity);
+    return Math.max(0, this.end - this.#capacity);
   }
 
   readonly record = (event: TraceEvent): void => {
-    const index = this.end % this.capacity;
-    if (this.end >= this.capacity) this.onDrop(this.ring[index]!);
-    this.ring[index] = event;
+    const index = this.end % this.#capacity;
+    if (this.end >= this.#capacity) this.onDrop(this.#ring[index]!);
+    this.#ring[index] = event;
     this.end += 1;
   };
 
@@ -34,7 +34,7 @@ export class Recorder {
     const first = Math.max(position, this.dropped);
     const next = Math.max(position, Math.min(this.end, first + limit));
     const events: TraceEvent[] = [];
-    for (let index = first; index < next; index++) events.push(this.ring[index % this.capacity]!);
+    for (let index = first; index < next; index++) events.push(this.#ring[index % this.#capacity]!);
     return {
       events,
       /** Pass this as `position` next time. */

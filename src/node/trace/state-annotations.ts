@@ -14,26 +14,26 @@ export interface AnnotationDetail {
  * annotation of the given protocol and kind holds until the node's next one. Annotations can be added in any order.
  */
 export class StateAnnotations {
-  private readonly protocol: string;
-  private readonly kind: string;
-  private readonly nodes = new Map<NodeId, ValueOverTime<AnnotationDetail>>();
+  readonly #protocol: string;
+  readonly #kind: string;
+  readonly #nodes = new Map<NodeId, ValueOverTime<AnnotationDetail>>();
 
   constructor(protocol: string, kind: string) {
-    this.protocol = protocol;
-    this.kind = kind;
+    this.#protocol = protocol;
+    this.#kind = kind;
   }
 
   add(event: TraceEvent): void {
-    if (event.type !== 'annotation' || event.kind !== this.kind || event.protocol !== this.protocol) return;
-    if (!this.nodes.has(event.node) && this.nodes.size >= MAX_TRACKED_NODES) return;
-    const annotations = this.nodes.get(event.node) ?? new ValueOverTime<AnnotationDetail>();
-    this.nodes.set(event.node, annotations);
+    if (event.type !== 'annotation' || event.kind !== this.#kind || event.protocol !== this.#protocol) return;
+    if (!this.#nodes.has(event.node) && this.#nodes.size >= MAX_TRACKED_NODES) return;
+    const annotations = this.#nodes.get(event.node) ?? new ValueOverTime<AnnotationDetail>();
+    this.#nodes.set(event.node, annotations);
     // The tick, the event's position among its node's events, orders annotations that have the same time.
     annotations.set(event.at, tickOf(event), event.detail);
   }
 
   /** The node's latest annotation by this time. */
   at(node: NodeId, time: Milliseconds): AnnotationDetail | undefined {
-    return this.nodes.get(node)?.at(time);
+    return this.#nodes.get(node)?.at(time);
   }
 }

@@ -55,96 +55,96 @@ export class TraceIndex {
   readonly elections = new ElectionAnnotations();
   /** Rises with every event and summary that is added, so that views can tell when to recompute. */
   changeCount = 0;
-  private readonly events = new ByTime<TraceEvent>(({ at }) => at);
-  private readonly annotations = new Map<string, ByTime<Annotation>>();
+  readonly #events = new ByTime<TraceEvent>(({ at }) => at);
+  readonly #annotations = new Map<string, ByTime<Annotation>>();
   /** A flight is a message's journey from its send to its arrival or loss. */
-  private readonly flights = new Flights();
-  private readonly flightsBySend = new Map<SendEvent, Flight>();
+  readonly #flights = new Flights();
+  readonly #flightsBySend = new Map<SendEvent, Flight>();
   /** For each node over time: whether it runs, which links it has, and which faults it's under. */
-  private readonly milestones = new Milestones();
-  private readonly ordersByKey = new Map<string, TraceOrder>();
+  readonly #milestones = new Milestones();
+  readonly #ordersByKey = new Map<string, TraceOrder>();
   /** The keys of `ordersByKey`, by the node that reported the order first. */
-  private readonly orderKeysByNode = new Map<NodeId, Set<string>>();
+  readonly #orderKeysByNode = new Map<NodeId, Set<string>>();
   /**
    * Each node's sampling level over time. At level k, a node reports one in 2^k messages, but a larger share for
    * protocols that have extra levels (`extraLevelsOf`).
    */
-  private readonly eventAccounts = new EventAccounts();
+  readonly #eventAccounts = new EventAccounts();
   /** The latency that the current lab adds to each direction of a link, by `from>to`. */
-  private labDelays: ReadonlyMap<string, Milliseconds> = new Map();
-  private readonly listeners = new Set<(event: TraceEvent) => void>();
+  #labDelays: ReadonlyMap<string, Milliseconds> = new Map();
+  readonly #listeners = new Set<(event: TraceEvent) => void>();
 
   constructor(capacity = MAX_INDEXED_EVENTS) {
-    this.causality = new Causality(capacity, (event) => this.forget(event));
+    this.causality = new Causality(capacity, (event) => this.#forget(event));
   }
 
   /** Returns false for a duplicate. */
   add(event: TraceEvent): boolean {
     if (!this.causality.add(event)) return false;
     this.changeCount += 1;
-    this.events.add(event);
+    this.#events.add(event);
     this.traffic.add(event);
-    this.milestones.add(event);
+    this.#milestones.add(event);
     this.elections.add(event);
-    if (event.type === 'annotation') this.addAnnotation(event);
-    if (event.type === 'send') this.addSend(event);
-    if (event.type === 'receive') this.addReceipt(event);
-    if (event.type === 'order') this.addOrder(event);
-    for (const listener of this.listeners) listener(event);
+    if (event.type === 'annotation') this.#addAnnotation(event);
+    if (event.type === 'send') this.#addSend(event);
+    if (event.type === 'receive') this.#addReceipt(event);
+    if (event.type === 'order') this.#addOrder(event);
+    for (const listener of this.#listeners) listener(event);
     return true;
   }
 
   /** Calls `listener` with each new event, until the returned function is called. */
   follow(listener: (event: TraceEvent) => void): () => void {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   /** Adds a node's summary of a batch of events, which counts those that it didn't report. */
   addSummary(node: NodeId, summary: BatchSummary): void {
     this.changeCount += 1;
-    this.eventAccounts.add(node, summary);
+    this.#eventAccounts.add(node, summary);
     for (const [protocol, counts] of summary.leftOut) this.traffic.addLeftOut(protocol, counts);
   }
 
   /** For each node, how many of its events were reported, left out by sampling, or lost. */
   accounts(): ReadonlyMap<NodeId, EventAccount> {
-    return this.eventAccounts.accounts;
+    return this.#eventAccounts.accounts;
   }
 
   /** How many messages each reported one stands for, because large classes only report a sample. */
   samplingFactorOf({ node, at, protocol }: SendEvent): number {
-    const level = this.eventAccounts.levelAt(node, at);
+    const level = this.#eventAccounts.levelAt(node, at);
     // The level is infinite while a node reports nothing.
     return level === Infinity ? 1 : 2 ** Math.max(0, level - extraLevelsOf(protocol));
   }
 
   get size(): number {
-    return this.events.size;
+    return this.#events.size;
   }
 
   /** The times of the first and the last event. Null if there are none. */
   get timeRange(): { readonly from: Milliseconds; readonly to: Milliseconds } | null {
-    const { first, last } = this.events;
+    const { first, last } = this.#events;
     return first === undefined ? null : { from: first.at, to: last!.at };
   }
 
   /** The events after `from`, up to and including `to`, sorted by time. */
   between(from: Milliseconds, to: Milliseconds): TraceEvent[] {
-    return this.events.between(from, to);
+    return this.#events.between(from, to);
   }
 
   /** A copy of a protocol's annotations, sorted by time. That's cheap, because even a long lesson has few. */
   annotationsOf(protocol: string): Annotation[] {
-    return this.annotations.get(protocol)?.between(-Infinity, Infinity) ?? [];
+    return this.#annotations.get(protocol)?.between(-Infinity, Infinity) ?? [];
   }
 
   after(time: Milliseconds): TraceEvent | undefined {
-    return this.events.after(time);
+    return this.#events.after(time);
   }
 
   before(time: Milliseconds): TraceEvent | undefined {
-    return this.events.before(time);
+    return this.#events.before(time);
   }
 
   /** Each node with its events, in the order they happened. */
@@ -153,68 +153,68 @@ export class TraceIndex {
   }
 
   nodes(): NodeId[] {
-    return [...this.milestones.nodes()];
+    return [...this.#milestones.nodes()];
   }
 
   orders(): TraceOrder[] {
-    return [...this.ordersByKey.values()].sort((a, b) => a.at - b.at);
+    return [...this.#ordersByKey.values()].sort((a, b) => a.at - b.at);
   }
 
   stateAt(node: NodeId, time: Milliseconds): RunState {
-    return this.milestones.statusAt(node, time).state;
+    return this.#milestones.statusAt(node, time).state;
   }
 
   runStatesDuring(node: NodeId, from: Milliseconds, to: Milliseconds): RunStateInterval[] {
-    return this.milestones.runStatesDuring(node, from, to);
+    return this.#milestones.runStatesDuring(node, from, to);
   }
 
   incarnationAt(node: NodeId, time: Milliseconds): number {
-    return this.milestones.statusAt(node, time).incarnation;
+    return this.#milestones.statusAt(node, time).incarnation;
   }
 
   faultsAt(node: NodeId, time: Milliseconds): ActiveFaults {
-    return this.milestones.faultsAt(node, time);
+    return this.#milestones.faultsAt(node, time);
   }
 
   linkOpenAt(node: NodeId, peer: NodeId, time: Milliseconds): boolean {
-    return this.milestones.isOpen(node, peer, time);
+    return this.#milestones.isOpen(node, peer, time);
   }
 
   linkRelayedAt(node: NodeId, peer: NodeId, time: Milliseconds): boolean {
-    return this.milestones.isRelayed(node, peer, time);
+    return this.#milestones.isRelayed(node, peer, time);
   }
 
   /** The messages that were in flight at any time from `from` to `to`, and are known to have arrived or been lost. */
   flightsDuring(from: Milliseconds, to: Milliseconds): Flight[] {
-    return this.flights.during(from, to).filter((flight) => this.isFateKnown(flight));
+    return this.#flights.during(from, to).filter((flight) => this.#isFateKnown(flight));
   }
 
   /** Without a receipt, a message only counts as lost if the receiver's sampling would have reported the receipt. */
-  private isFateKnown({ arrivesAt, from, to, message, protocol, sentAt }: Flight): boolean {
+  #isFateKnown({ arrivesAt, from, to, message, protocol, sentAt }: Flight): boolean {
     return (
       arrivesAt !== null ||
       // The sum is the highest sampling level at which this message is still reported.
-      samplingLevelOf(from, message) + extraLevelsOf(protocol) >= this.eventAccounts.levelAt(to, sentAt)
+      samplingLevelOf(from, message) + extraLevelsOf(protocol) >= this.#eventAccounts.levelAt(to, sentAt)
     );
   }
 
-  private addAnnotation(annotation: Annotation): void {
-    const annotations = this.annotations.get(annotation.protocol) ?? new ByTime<Annotation>(({ at }) => at);
-    this.annotations.set(annotation.protocol, annotations);
+  #addAnnotation(annotation: Annotation): void {
+    const annotations = this.#annotations.get(annotation.protocol) ?? new ByTime<Annotation>(({ at }) => at);
+    this.#annotations.set(annotation.protocol, annotations);
     annotations.add(annotation);
   }
 
   /** Also deletes a protocol's list once it's empty, because nodes can invent any number of protocol names. */
-  private removeAnnotation(annotation: Annotation): void {
-    const annotations = this.annotations.get(annotation.protocol);
+  #removeAnnotation(annotation: Annotation): void {
+    const annotations = this.#annotations.get(annotation.protocol);
     annotations?.remove(annotation);
-    if (annotations?.size === 0) this.annotations.delete(annotation.protocol);
+    if (annotations?.size === 0) this.#annotations.delete(annotation.protocol);
   }
 
-  private addSend(send: SendEvent): void {
+  #addSend(send: SendEvent): void {
     const receipts = this.causality.receiptsOf(send);
     const { node, to, protocol, kind, message, at } = send;
-    this.addFlight(send, {
+    this.#addFlight(send, {
       send,
       receipts,
       from: node,
@@ -224,61 +224,61 @@ export class TraceIndex {
       message,
       sentAt: at,
       arrivesAt: earliestArrival(receipts),
-      givenUpAt: at + LOST_AFTER_MS + this.injectedDelayOf(send),
+      givenUpAt: at + LOST_AFTER_MS + this.#injectedDelayOf(send),
     });
   }
 
-  private addReceipt(receive: ReceiveEvent): void {
+  #addReceipt(receive: ReceiveEvent): void {
     const send = this.causality.sendOf(receive);
     if (send === undefined) return;
-    const flight = this.flightsBySend.get(send)!;
+    const flight = this.#flightsBySend.get(send)!;
     const receipts = [...flight.receipts, receive].slice(0, MAX_EVENTS_PER_MESSAGE);
-    this.flights.remove(flight);
-    this.addFlight(send, { ...flight, receipts, arrivesAt: earliestArrival(receipts) });
+    this.#flights.remove(flight);
+    this.#addFlight(send, { ...flight, receipts, arrivesAt: earliestArrival(receipts) });
   }
 
-  private addFlight(send: SendEvent, flight: Flight): void {
-    this.flightsBySend.set(send, flight);
-    this.flights.add(flight);
+  #addFlight(send: SendEvent, flight: Flight): void {
+    this.#flightsBySend.set(send, flight);
+    this.#flights.add(flight);
   }
 
   /** Sets the latencies of the current lab. The trace only has the faults that the teacher injects, not these. */
   setLabLatencies(rules: readonly LinkLatency[]): void {
-    this.labDelays = new Map(rules.map(({ from, to, latencyMs = 0 }) => [`${from}>${to}`, latencyMs]));
+    this.#labDelays = new Map(rules.map(({ from, to, latencyMs = 0 }) => [`${from}>${to}`, latencyMs]));
   }
 
-  private injectedDelayOf({ node, to, at }: SendEvent): Milliseconds {
-    const { links } = this.milestones.faultsAt(node, at);
+  #injectedDelayOf({ node, to, at }: SendEvent): Milliseconds {
+    const { links } = this.#milestones.faultsAt(node, at);
     const rule = links.length === 0 ? undefined : links.find((link) => link.to === to)?.rule;
-    return (rule ? longestDelayOf(rule) : 0) + (this.labDelays.get(`${node}>${to}`) ?? 0);
+    return (rule ? longestDelayOf(rule) : 0) + (this.#labDelays.get(`${node}>${to}`) ?? 0);
   }
 
-  private addOrder({ node, incarnation, sequence, at, title, version }: OrderEvent): void {
+  #addOrder({ node, incarnation, sequence, at, title, version }: OrderEvent): void {
     const key = version === null ? `${node}.${incarnation}.${sequence}` : `version ${version}`;
-    const existing = this.ordersByKey.get(key);
+    const existing = this.#ordersByKey.get(key);
     if (existing !== undefined && existing.at <= at) return;
-    if (existing !== undefined) this.orderKeysByNode.get(existing.node)!.delete(key);
-    this.ordersByKey.set(key, { at, title, version, node });
-    this.orderKeysByNode.set(node, (this.orderKeysByNode.get(node) ?? new Set<string>()).add(key));
-    if (this.ordersByKey.size > MAX_ORDERS) this.evictOrder();
+    if (existing !== undefined) this.#orderKeysByNode.get(existing.node)!.delete(key);
+    this.#ordersByKey.set(key, { at, title, version, node });
+    this.#orderKeysByNode.set(node, (this.#orderKeysByNode.get(node) ?? new Set<string>()).add(key));
+    if (this.#ordersByKey.size > MAX_ORDERS) this.#evictOrder();
   }
 
   /** The node with the most orders loses its oldest, so a student who keeps cutting links displaces nobody else's. */
-  private evictOrder(): void {
-    const [node, keys] = [...this.orderKeysByNode].reduce((a, b) => (b[1].size > a[1].size ? b : a));
+  #evictOrder(): void {
+    const [node, keys] = [...this.#orderKeysByNode].reduce((a, b) => (b[1].size > a[1].size ? b : a));
     const [oldest] = keys;
     keys.delete(oldest!);
-    this.ordersByKey.delete(oldest!);
-    if (keys.size === 0) this.orderKeysByNode.delete(node);
+    this.#ordersByKey.delete(oldest!);
+    if (keys.size === 0) this.#orderKeysByNode.delete(node);
   }
 
-  private forget(event: TraceEvent): void {
-    this.events.remove(event);
-    if (event.type === 'annotation') this.removeAnnotation(event);
+  #forget(event: TraceEvent): void {
+    this.#events.remove(event);
+    if (event.type === 'annotation') this.#removeAnnotation(event);
     if (event.type !== 'send') return;
-    const flight = this.flightsBySend.get(event);
-    if (flight !== undefined) this.flights.remove(flight);
-    this.flightsBySend.delete(event);
+    const flight = this.#flightsBySend.get(event);
+    if (flight !== undefined) this.#flights.remove(flight);
+    this.#flightsBySend.delete(event);
   }
 }
 

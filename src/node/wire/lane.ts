@@ -55,26 +55,27 @@ export function splitIntoChunks(frame: Uint8Array): Uint8Array[] {
 
 /** Joins the chunks from `splitIntoChunks` into frames again. It holds at most one frame's bytes. */
 export class Reassembler {
-  private pieces: Uint8Array[] = [];
-  private bytes = 0;
+  #pieces: Uint8Array[] = [];
+  #bytes = 0;
 
   /** Returns the frame if this chunk completes it. Never throws, and may keep a reference to the chunk. */
   accept(chunk: Uint8Array): Uint8Array | 'incomplete' | 'garbage' {
     const piece = chunk.subarray(1);
-    this.pieces.push(piece);
-    this.bytes += piece.length;
+    this.#pieces.push(piece);
+    this.#bytes += piece.length;
     const isGarbage = piece.length === 0 || chunk[0]! > MORE;
-    if (isGarbage || this.bytes > MAX_BYTES_BY_LANE.stream) {
-      this.joinAndReset();
+    if (isGarbage || this.#bytes > MAX_BYTES_BY_LANE.stream) {
+      this.#joinAndReset();
       return 'garbage';
     }
-    return chunk[0] === MORE ? 'incomplete' : this.joinAndReset();
+    return chunk[0] === MORE ? 'incomplete' : this.#joinAndReset();
   }
 
-  private joinAndReset(): Uint8Array {
-    const { pieces, bytes } = this;
-    this.pieces = [];
-    this.bytes = 0;
+  #joinAndReset(): Uint8Array {
+    const pieces = this.#pieces;
+    const bytes = this.#bytes;
+    this.#pieces = [];
+    this.#bytes = 0;
     if (pieces.length === 1) return pieces[0]!;
     const frame = new Uint8Array(bytes);
     let offset = 0;

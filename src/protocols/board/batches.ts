@@ -60,63 +60,63 @@ export function isFork(a: BatchHead, b: BatchHead): boolean {
 
 /** The batches that a node has, exactly as their authors signed them. */
 export class BatchLog {
-  private readonly batches: EditBatch[] = [];
+  readonly #batches: EditBatch[] = [];
   /** Each author's batches, from its first edit on, without a gap. */
-  private readonly chains = new Map<ReplicaKey, EditBatch[]>();
-  private readonly forks: ReadonlyMap<ReplicaKey, Fork>;
-  private cachedChecksum: { readonly size: number; readonly checksum: Uint8Array } | null = null;
+  readonly #chains = new Map<ReplicaKey, EditBatch[]>();
+  readonly #forks: ReadonlyMap<ReplicaKey, Fork>;
+  #cachedChecksum: { readonly size: number; readonly checksum: Uint8Array } | null = null;
 
   constructor(forks: ReadonlyMap<ReplicaKey, Fork>) {
-    this.forks = forks;
+    this.#forks = forks;
   }
 
   /** In causal order. */
   get all(): readonly EditBatch[] {
-    return this.batches;
+    return this.#batches;
   }
 
   /** How many of this author's edits are in batches. */
   editCountOf(author: Replica): number {
-    return this.chains.get(replicaKeyOf(author))?.at(-1)?.last ?? 0;
+    return this.#chains.get(replicaKeyOf(author))?.at(-1)?.last ?? 0;
   }
 
   /** The batch that has this author's edit with this number. */
   find(author: Replica, number: number): EditBatch | undefined {
-    const batch = this.chains.get(replicaKeyOf(author))?.findLast(({ first }) => first <= number);
+    const batch = this.#chains.get(replicaKeyOf(author))?.findLast(({ first }) => first <= number);
     return batch !== undefined && number <= batch.last ? batch : undefined;
   }
 
   /** The hash that this author's next batch must have if it consists of these edits. */
   nextHash(author: Replica, edits: readonly Uint8Array[]): Uint8Array {
-    const previous = this.chains.get(replicaKeyOf(author))?.at(-1)?.hash ?? null;
+    const previous = this.#chains.get(replicaKeyOf(author))?.at(-1)?.hash ?? null;
     return sha256(encodeBody([previous, edits])).slice(0, HASH_BYTES);
   }
 
   /** @param batch must be its author's next batch */
   add(batch: EditBatch): void {
-    const chain = this.chains.get(replicaKeyOf(batch)) ?? [];
-    this.chains.set(replicaKeyOf(batch), chain);
+    const chain = this.#chains.get(replicaKeyOf(batch)) ?? [];
+    this.#chains.set(replicaKeyOf(batch), chain);
     chain.push(batch);
-    this.batches.push(batch);
+    this.#batches.push(batch);
   }
 
   digest(): Digest {
-    const lastBatches = Array.from(this.chains.values(), (chain) => chain.at(-1)!);
+    const lastBatches = Array.from(this.#chains.values(), (chain) => chain.at(-1)!);
     return {
       chains: lastBatches.map(({ node, incarnation, last, hash }) => [node, incarnation, last, hash]),
-      forked: Array.from(this.forks.values(), ([{ node, incarnation }]) => ({ node, incarnation })),
+      forked: Array.from(this.#forks.values(), ([{ node, incarnation }]) => ({ node, incarnation })),
     };
   }
 
   /** Equal at two nodes if their digests are. A forger can't find two digests with the same one. */
   checksum(): Uint8Array {
-    const size = this.batches.length + this.forks.size;
-    if (this.cachedChecksum?.size !== size) {
-      const chainEnds = [...this.chains.keys()].sort().map((key) => this.chains.get(key)!.at(-1)!.hash);
-      const checksum = sha256(encodeBody([chainEnds, [...this.forks.keys()].sort()])).slice(0, HASH_BYTES);
-      this.cachedChecksum = { size, checksum };
+    const size = this.#batches.length + this.#forks.size;
+    if (this.#cachedChecksum?.size !== size) {
+      const chainEnds = [...this.#chains.keys()].sort().map((key) => this.#chains.get(key)!.at(-1)!.hash);
+      const checksum = sha256(encodeBody([chainEnds, [...this.#forks.keys()].sort()])).slice(0, HASH_BYTES);
+      this.#cachedChecksum = { size, checksum };
     }
-    return this.cachedChecksum.checksum;
+    return this.#cachedChecksum.checksum;
   }
 
   /** The batches that a node with this digest lacks. */
@@ -126,11 +126,11 @@ export class BatchLog {
     const isLacking = (batch: EditBatch) => batch.last > (countsByAuthor.get(replicaKeyOf(batch)) ?? 0);
     // The missing batches are usually at the end of the log, so count them first, and then search backwards.
     let missingCount = 0;
-    for (const chain of this.chains.values())
+    for (const chain of this.#chains.values())
       missingCount += chain.length - 1 - chain.findLastIndex((batch) => !isLacking(batch));
     const missing: EditBatch[] = [];
-    for (let index = this.batches.length - 1; missing.length < missingCount; index--)
-      if (isLacking(this.batches[index]!)) missing.push(this.batches[index]!);
+    for (let index = this.#batches.length - 1; missing.length < missingCount; index--)
+      if (isLacking(this.#batches[index]!)) missing.push(this.#batches[index]!);
     return missing.reverse();
   }
 
@@ -140,7 +140,7 @@ export class BatchLog {
    */
   evidenceFor({ chains, forked }: Digest): BatchHead[] {
     const knownForks = new Set(forked.map(replicaKeyOf));
-    const forkHeads = [...this.forks].flatMap(([key, fork]) => (knownForks.has(key) ? [] : fork));
+    const forkHeads = [...this.#forks].flatMap(([key, fork]) => (knownForks.has(key) ? [] : fork));
     const differingHeads = chainEndsOf({ chains }).flatMap((chainEnd) => {
       const ownBatch = this.find(chainEnd, chainEnd.count);
       return ownBatch === undefined || isSameBytes(ownBatch.hash, chainEnd.hash) ? [] : headOf(ownBatch);
@@ -150,7 +150,7 @@ export class BatchLog {
 
   /** Whether a node with this digest has edits, or knows of forks, that this log lacks. */
   isBehind({ chains, forked }: Digest): boolean {
-    const isNotForked = (author: Replica) => !this.forks.has(replicaKeyOf(author));
+    const isNotForked = (author: Replica) => !this.#forks.has(replicaKeyOf(author));
     return (
       forked.some(isNotForked) ||
       chainEndsOf({ chains }).some((chainEnd) => isNotForked(chainEnd) && chainEnd.count > this.editCountOf(chainEnd))

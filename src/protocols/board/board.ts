@@ -119,67 +119,67 @@ export class Board implements Protocol<BoardMessage> {
   /** Null unless `recordsArrivals` is set. */
   latestArrival: Arrival | null = null;
   readonly self: Replica;
-  private readonly host: Host<BoardMessage>;
+  readonly host: Host<BoardMessage>;
   /** The running engines, each at the index of its factory. */
-  private engines: readonly BoardEngine[];
-  private factories: readonly EngineFactory[];
+  #engines: readonly BoardEngine[];
+  #factories: readonly EngineFactory[];
   /** Ticks even if no running engine uses it, because a later replay of the edits may need it. */
-  private readonly hybridClock = new HybridClock(() => this.host.wallClock());
-  private signed = new SignedLog();
+  readonly #hybridClock = new HybridClock(() => this.host.wallClock());
+  #signed = new SignedLog();
   /** By author: encoded edits that are in no batch yet. Other nodes' edits only pass through during `load`. */
-  private readonly unsignedEdits = new Map<ReplicaKey, Uint8Array[]>();
-  private readonly store: EditStore;
-  private cancelStoreTimer: Cancel | null = null;
-  private readonly syncSchedule: SyncSchedule;
-  private readonly syncLimits: SyncLimits;
+  readonly #unsignedEdits = new Map<ReplicaKey, Uint8Array[]>();
+  readonly store: EditStore;
+  #cancelStoreTimer: Cancel | null = null;
+  readonly #syncSchedule: SyncSchedule;
+  readonly #syncLimits: SyncLimits;
   /** Includes new neighbours, which may connect this node to a whole other part of the room. */
-  private readonly syncSoonWith = new Set<NodeId>();
+  readonly #syncSoonWith = new Set<NodeId>();
   /** Since when all syncs have been with those. Null if the last one was with a random neighbour. */
-  private servesWaitingSince: Milliseconds | null = null;
-  private sender: EditSender;
-  private requests: Requests;
+  #servesWaitingSince: Milliseconds | null = null;
+  sender: EditSender;
+  #requests: Requests;
   /** When an edit was last made here, or pushed to here. Repairs don't count: after a heal, more syncs must follow them. */
-  private liveEditAt: Milliseconds = -Infinity;
-  private syncedAt: Milliseconds = -Infinity;
+  #liveEditAt: Milliseconds = -Infinity;
+  #syncedAt: Milliseconds = -Infinity;
   /** What the last `has` annotation has left an observer with. Null if the next one must be whole. */
-  private reported: { readonly seen: VersionVector; readonly changeCount: number } | null = null;
+  #reported: { readonly seen: VersionVector; readonly changeCount: number } | null = null;
   /** Holds back batches that have arrived before an edit that they depend on. */
-  private readonly earlyBatches: EarlyBatches;
-  private cancelReleaseTimer: Cancel | null = null;
+  readonly earlyBatches: EarlyBatches;
+  #cancelReleaseTimer: Cancel | null = null;
   /** The highest edition that `advanceToEdition` was given. */
-  private wantedEdition = 0;
-  private hasStarted = false;
-  private readonly listeners = new Set<() => void>();
+  #wantedEdition = 0;
+  #hasStarted = false;
+  readonly #listeners = new Set<() => void>();
   /** An engine whose visible content has reached the limit. */
-  private overfullEngine: EngineName | undefined;
-  private changeCount = 0;
+  #overfullEngine: EngineName | undefined;
+  #changeCount = 0;
 
   constructor(host: Host<BoardMessage>, factories: readonly EngineFactory[]) {
     this.host = host;
     this.self = { node: host.self, incarnation: host.incarnation };
-    this.factories = factories;
-    this.engines = factories.map((factory) => this.newEngine(factory));
-    this.earlyBatches = new EarlyBatches(host, (from) => this.syncSoon(from));
+    this.#factories = factories;
+    this.#engines = factories.map((factory) => this.#newEngine(factory));
+    this.earlyBatches = new EarlyBatches(host, (from) => this.#syncSoon(from));
     this.store = new EditStore(host.disk);
-    this.syncSchedule = new SyncSchedule(host, () => this.syncWithNeighbour());
-    this.syncLimits = new SyncLimits(host, () => this.store.bytes);
-    this.sender = this.newSender();
-    this.requests = this.newRequests();
+    this.#syncSchedule = new SyncSchedule(host, () => this.#syncWithNeighbour());
+    this.#syncLimits = new SyncLimits(host, () => this.store.bytes);
+    this.sender = this.#newSender();
+    this.#requests = this.#newRequests();
   }
 
   start(): void {
-    this.hasStarted = true;
-    if (this.wantedEdition > this.edition) this.store.wipe(this.wantedEdition);
-    this.load();
-    this.syncSchedule.start(SYNC_PERIOD_MS);
+    this.#hasStarted = true;
+    if (this.#wantedEdition > this.edition) this.store.wipe(this.#wantedEdition);
+    this.#load();
+    this.#syncSchedule.start(SYNC_PERIOD_MS);
   }
 
   stop(): void {
     this.storeNow();
-    this.syncSchedule.stop();
+    this.#syncSchedule.stop();
     this.earlyBatches.clear();
     this.sender.stop();
-    this.requests.stop();
+    this.#requests.stop();
   }
 
   /** How often the teacher has cleared the board. Nodes with different editions ignore each other. */
@@ -189,64 +189,64 @@ export class Board implements Protocol<BoardMessage> {
 
   /** Begins an empty board, unless this node has this edition or a later one. It may be called before `start`. */
   advanceToEdition(edition: number): void {
-    this.wantedEdition = Math.max(this.wantedEdition, edition);
-    if (!this.hasStarted || edition <= this.edition) return;
+    this.#wantedEdition = Math.max(this.#wantedEdition, edition);
+    if (!this.#hasStarted || edition <= this.edition) return;
     this.sender.stop();
-    this.sender = this.newSender();
-    this.requests.stop();
-    this.requests = this.newRequests();
+    this.sender = this.#newSender();
+    this.#requests.stop();
+    this.#requests = this.#newRequests();
     this.earlyBatches.clear();
-    this.unsignedEdits.clear();
+    this.#unsignedEdits.clear();
     this.store.wipe(edition);
-    this.reload();
+    this.#reload();
   }
 
   /** Runs these engines from now on. A new engine is given the operations that the log has for it. */
   useEngines(factories: readonly EngineFactory[]): void {
-    const running = new Map(this.factories.map((factory, index) => [factory, this.engines[index]!]));
+    const running = new Map(this.#factories.map((factory, index) => [factory, this.#engines[index]!]));
     for (const [factory, { engine }] of running) if (!factories.includes(factory)) engine.dispose();
-    this.factories = factories;
-    this.engines = factories.map((factory) => {
-      const engine = running.get(factory) ?? this.newEngine(factory);
+    this.#factories = factories;
+    this.#engines = factories.map((factory) => {
+      const engine = running.get(factory) ?? this.#newEngine(factory);
       if (!running.has(factory)) engine.receiveAll(this.records);
       return engine;
     });
-    this.measureContent();
-    this.notifyChanged();
+    this.#measureContent();
+    this.#notifyChanged();
   }
 
   /** Makes an edit at this node. Throws an `EditRefused` if that's impossible, and then nothing has changed. */
   edit(input: unknown, onDurable: (id: EditId) => void = () => {}) {
     const action = checkedAction(input);
-    this.assertWritable(action);
-    const number = (this.log.seen.get(replicaKeyOf(this.self)) ?? 0) + 1;
-    const seen = new Map(this.log.seen).set(replicaKeyOf(this.self), number);
+    this.#assertWritable(action);
+    const number = (this.#log.seen.get(replicaKeyOf(this.self)) ?? 0) + 1;
+    const seen = new Map(this.#log.seen).set(replicaKeyOf(this.self), number);
     const edit = { author: this.self, number, seen, wallClockMs: this.host.wallClock(), action };
     const id = editIdOf(edit);
-    const effects = this.applyOwnEdit(edit);
+    const effects = this.#applyOwnEdit(edit);
     const wireEdit = {
       ...this.self,
       number,
-      causes: this.log.causesOfNext(this.self),
+      causes: this.#log.causesOfNext(this.self),
       wallClockMs: edit.wallClockMs,
       action,
       effects,
-      ...this.nameFieldIfChanged(),
-      ...hybridFieldOf(this.hybridClock.tick(), edit.wallClockMs),
+      ...this.#nameFieldIfChanged(),
+      ...hybridFieldOf(this.#hybridClock.tick(), edit.wallClockMs),
     };
-    this.log.append(wireEdit);
-    this.addToLedgers(this.log.records.at(-1)!);
+    this.#log.append(wireEdit);
+    this.#addToLedgers(this.#log.records.at(-1)!);
     const bytes = encodeEdit(wireEdit);
-    this.addUnsigned(wireEdit, bytes);
+    this.#addUnsigned(wireEdit, bytes);
     this.store.append([bytes]);
     this.host.record('edit', editAnnotationDetail(this.edition, edit));
-    this.liveEditAt = this.host.monotonic();
+    this.#liveEditAt = this.host.monotonic();
     this.sender.sendOwnEdit();
     this.host.disk.whenDurable(() => {
       this.host.record('acknowledged', { edit: id });
       onDurable(id);
     });
-    this.notifyChanged();
+    this.#notifyChanged();
     return { edit: id, at: edit.wallClockMs };
   }
 
@@ -255,72 +255,72 @@ export class Board implements Protocol<BoardMessage> {
     // Nodes outside the team may only send what a reader needs.
     if (message.type === 'prune' || message.type === 'graft') return this.sender.receive(from, message);
     if (message.type === 'want') return this.sender.receiveWant(from, message);
-    if (!this.isInTeam(from) && message.type !== 'digest' && message.type !== 'checksum') return;
+    if (!this.#isInTeam(from) && message.type !== 'digest' && message.type !== 'checksum') return;
     switch (message.type) {
       case 'offer':
-        return this.receiveOffer(from, message);
+        return this.#receiveOffer(from, message);
       case 'checksum':
-        return this.receiveChecksum(from, message);
+        return this.#receiveChecksum(from, message);
       case 'tell':
-        return this.receiveTell(from, message);
+        return this.#receiveTell(from, message);
       case 'digest':
         return this.receiveDigest(from, message);
       case 'repair':
-        return this.receiveRepair(from, message);
+        return this.#receiveRepair(from, message);
       case 'evidence':
-        return this.receiveEvidence(from, message.heads);
+        return this.#receiveEvidence(from, message.heads);
     }
   }
 
   neighbourUp(id: NodeId): void {
     this.sender.neighbourUp();
-    this.syncLimits.neighbourUp(id);
-    this.syncSoon(id);
+    this.#syncLimits.neighbourUp(id);
+    this.#syncSoon(id);
   }
 
   neighbourDown(id: NodeId): void {
     this.sender.neighbourDown(id);
-    this.syncSoonWith.delete(id);
-    this.syncLimits.forget(id);
+    this.#syncSoonWith.delete(id);
+    this.#syncLimits.forget(id);
     this.earlyBatches.neighbourDown(id);
   }
 
   resumed(): void {
-    this.syncSchedule.bringForward(QUICK_SYNC_MS);
+    this.#syncSchedule.bringForward(QUICK_SYNC_MS);
   }
 
   /** Stores others' edits at once. Call it before storing anything that relies on the board having them. */
   storeNow(): void {
-    this.cancelStoreTimer?.();
-    this.cancelStoreTimer = null;
+    this.#cancelStoreTimer?.();
+    this.#cancelStoreTimer = null;
     this.store.flush();
   }
 
   get engineNames(): readonly EngineName[] {
-    return this.engines.map(({ name }) => name);
+    return this.#engines.map(({ name }) => name);
   }
 
   engine(name: EngineName): BoardEngine | undefined {
-    return this.engines.find((engine) => engine.name === name);
+    return this.#engines.find((engine) => engine.name === name);
   }
 
   get seen(): VersionVector {
-    return this.log.seen;
+    return this.#log.seen;
   }
 
   /** What the authors have called themselves in their edits. */
   get authorNames(): ReadonlyMap<NodeId, string> {
-    return this.log.names;
+    return this.#log.names;
   }
 
   /** All edits, in order of arrival. Other engines can replay them. */
   get records(): readonly LoggedEdit[] {
-    return this.log.records;
+    return this.#log.records;
   }
 
   /** For each engine, its ledger: whether each edit is visible, lost, doubled and so on. */
   ledger(): ReadonlyMap<EngineName, Ledger> {
-    return new Map(this.engines.map(({ name, engine, ledgerKeeper }) => [name, ledgerKeeper.ledger(engine.fields())]));
+    return new Map(this.#engines.map(({ name, engine, ledgerKeeper }) => [name, ledgerKeeper.ledger(engine.fields())]));
   }
 
   /**
@@ -330,12 +330,12 @@ export class Board implements Protocol<BoardMessage> {
    * @param isWhole for an observer that has only just come
    */
   recordSeenEdits(isWhole = false): void {
-    const before = isWhole ? null : this.reported;
+    const before = isWhole ? null : this.#reported;
     const changes = new Map([...this.seen].filter(([key, count]) => count !== before?.seen.get(key)));
     const changeCount = (before?.changeCount ?? Infinity) + changes.size;
     const isPartial = changeCount < this.seen.size;
-    this.reported = { seen: new Map(this.seen), changeCount: isPartial ? changeCount : 0 };
-    const detail = seenAnnotationDetail(this.edition, isPartial ? changes : this.seen, this.signed.forks.size);
+    this.#reported = { seen: new Map(this.seen), changeCount: isPartial ? changeCount : 0 };
+    const detail = seenAnnotationDetail(this.edition, isPartial ? changes : this.seen, this.#signed.forks.size);
     this.host.record('has', { ...detail, ...(isPartial && { isPartial }) });
   }
 
@@ -346,7 +346,7 @@ export class Board implements Protocol<BoardMessage> {
   answerObserver(observer: NodeId, frame: Uint8Array, reply: (frame: Uint8Array) => void): void {
     const question = decodeObserverSync(frame);
     if (question?.edition !== this.edition) return;
-    this.receiveEvidence(observer, question.heads);
+    this.#receiveEvidence(observer, question.heads);
     const [batches = []] = splitIntoMessages(this.batches.missing(question).slice(0, MAX_BATCH_ITEMS), encodedBytes);
     const heads = this.batches.evidenceFor(question);
     const answer: ObserverSync = { edition: this.edition, ...this.batches.digest(), heads, batches };
@@ -359,30 +359,30 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   onChange(listener: () => void): Cancel {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
-  private newEngine(factory: EngineFactory): BoardEngine {
+  #newEngine(factory: EngineFactory): BoardEngine {
     const { host, self } = this;
     return new BoardEngine(factory({ self, wallClock: () => host.wallClock() }), () => host.monotonic());
   }
 
-  private newSender(): EditSender {
+  #newSender(): EditSender {
     return new EditSender(
-      this.hostWithEdition(),
-      () => this.signOwnEdits(),
+      this.#hostWithEdition(),
+      () => this.#signOwnEdits(),
       () => this.columnNeighbours,
     );
   }
 
-  private newRequests(): Requests {
-    return new Requests(this.hostWithEdition(), (author) =>
-      this.signed.hasForked(author) ? Infinity : this.batches.editCountOf(author),
+  #newRequests(): Requests {
+    return new Requests(this.#hostWithEdition(), (author) =>
+      this.#signed.hasForked(author) ? Infinity : this.batches.editCountOf(author),
     );
   }
 
-  private hostWithEdition(): SenderHost {
+  #hostWithEdition(): SenderHost {
     const { host } = this;
     return {
       self: host.self,
@@ -394,52 +394,52 @@ export class Board implements Protocol<BoardMessage> {
     };
   }
 
-  private send(to: NodeId, message: BoardMessage): void {
+  send(to: NodeId, message: BoardMessage): void {
     if (this.edition > 0) message.edition = this.edition;
-    if (message.type === 'tell') this.syncLimits.notePushed(to, message.batches);
+    if (message.type === 'tell') this.#syncLimits.notePushed(to, message.batches);
     this.host.send(to, message);
   }
 
-  private get log(): EditLog {
-    return this.signed.edits;
+  get #log(): EditLog {
+    return this.#signed.edits;
   }
 
-  private get batches(): BatchLog {
-    return this.signed.batches;
+  get batches(): BatchLog {
+    return this.#signed.batches;
   }
 
   /** Gives everything on the disk to empty logs and engines. Its signatures were checked before it was stored. */
-  private load(): void {
+  #load(): void {
     const stored = this.store.load();
-    for (const entry of stored) if ('fork' in entry) this.signed.forks.set(replicaKeyOf(entry.fork[0]), entry.fork);
-    this.inTransaction(() => {
+    for (const entry of stored) if ('fork' in entry) this.#signed.forks.set(replicaKeyOf(entry.fork[0]), entry.fork);
+    this.#inTransaction(() => {
       for (const entry of stored) {
-        if ('head' in entry && this.unsignedEdits.has(replicaKeyOf(entry.head))) this.closeBatch(entry.head);
-        if (!('edit' in entry) || this.signed.hasForked(entry.edit) || !this.log.append(entry.edit)) continue;
-        this.addUnsigned(entry.edit, entry.bytes);
-        this.applyRecord(this.log.records.at(-1)!);
+        if ('head' in entry && this.#unsignedEdits.has(replicaKeyOf(entry.head))) this.#closeBatch(entry.head);
+        if (!('edit' in entry) || this.#signed.hasForked(entry.edit) || !this.#log.append(entry.edit)) continue;
+        this.#addUnsigned(entry.edit, entry.bytes);
+        this.#applyRecord(this.#log.records.at(-1)!);
       }
     });
     // An earlier incarnation may have crashed before it could sign its last edits.
-    this.signOwnEdits();
-    this.measureContent();
+    this.#signOwnEdits();
+    this.#measureContent();
   }
 
-  private addToLedgers(record: LoggedEdit): void {
-    for (const { ledgerKeeper } of this.engines) ledgerKeeper.add(record);
+  #addToLedgers(record: LoggedEdit): void {
+    for (const { ledgerKeeper } of this.#engines) ledgerKeeper.add(record);
   }
 
-  private addUnsigned(author: Replica, bytes: Uint8Array): void {
-    const edits = this.unsignedEdits.get(replicaKeyOf(author)) ?? [];
-    this.unsignedEdits.set(replicaKeyOf(author), edits);
+  #addUnsigned(author: Replica, bytes: Uint8Array): void {
+    const edits = this.#unsignedEdits.get(replicaKeyOf(author)) ?? [];
+    this.#unsignedEdits.set(replicaKeyOf(author), edits);
     edits.push(bytes);
   }
 
   /** The oldest of its author's unsigned edits become the batch with this head. */
-  private closeBatch(head: BatchHead): EditBatch {
-    const unsigned = this.unsignedEdits.get(replicaKeyOf(head))!;
+  #closeBatch(head: BatchHead): EditBatch {
+    const unsigned = this.#unsignedEdits.get(replicaKeyOf(head))!;
     const batch = { ...head, edits: unsigned.splice(0, head.last - head.first + 1) };
-    if (unsigned.length === 0) this.unsignedEdits.delete(replicaKeyOf(head));
+    if (unsigned.length === 0) this.#unsignedEdits.delete(replicaKeyOf(head));
     this.batches.add(batch);
     return batch;
   }
@@ -448,8 +448,8 @@ export class Board implements Protocol<BoardMessage> {
    * Signs this node's unsigned edits as batches. A head is on the disk before its batch leaves, so no crash makes this
    * node sign an edit twice.
    */
-  private signOwnEdits(): EditBatch[] {
-    return [...this.unsignedEdits].flatMap(([key, unsigned]) =>
+  #signOwnEdits(): EditBatch[] {
+    return [...this.#unsignedEdits].flatMap(([key, unsigned]) =>
       splitIntoMessages(unsigned, ({ length }) => length, MAX_BATCH_EDITS).map((edits) => {
         const author = parseReplicaKey(key);
         const first = this.batches.editCountOf(author) + 1;
@@ -461,21 +461,21 @@ export class Board implements Protocol<BoardMessage> {
         };
         const head = { ...unsignedHead, proof: this.host.sign(signedTextOf(unsignedHead, this.edition)) };
         this.store.append([encodeBody(head)]);
-        const batch = this.closeBatch(head);
-        this.syncLimits.noteNew(batch);
+        const batch = this.#closeBatch(head);
+        this.#syncLimits.noteNew(batch);
         return batch;
       }),
     );
   }
 
-  private assertWritable(action: BoardAction): void {
+  #assertWritable(action: BoardAction): void {
     if (this.self.incarnation > MAX_WRITING_INCARNATION)
       throw new EditRefused(
         `This node has started more than ${MAX_WRITING_INCARNATION} times, so it can only read. Join in a new tab to write.`,
       );
-    if (this.signed.hasForked(this.self))
+    if (this.#signed.hasForked(this.self))
       throw new EditRefused('Two different edits of this node have the same number. Reload the page to write again.');
-    const { records, typedLetterCount } = this.log;
+    const { records, typedLetterCount } = this.#log;
     const formatCount = (limit: number) => limit.toLocaleString('en');
     const fullError = (why: string) => new EditRefused(`This board is full: ${why}. Ask your teacher for a new board.`);
     if (records.length >= FULL_BOARD_EDITS)
@@ -486,41 +486,41 @@ export class Board implements Protocol<BoardMessage> {
       );
     if (typedLetterCount >= FULL_BOARD_LETTERS)
       throw fullError(`${formatCount(FULL_BOARD_LETTERS)} letters were typed on it, and it keeps what was erased, too`);
-    if (!this.log.hasRoomFor(this.self))
+    if (!this.#log.hasRoomFor(this.self))
       throw fullError(
         `${formatCount(MAX_REPLICAS)} tabs have written on it, and one that was reloaded counts as another`,
       );
-    if (this.overfullEngine === undefined || isRemoval(action)) return;
-    const limitText = `${MAX_CONTENT_BYTES / 1024} KiB (by ${this.overfullEngine})`;
+    if (this.#overfullEngine === undefined || isRemoval(action)) return;
+    const limitText = `${MAX_CONTENT_BYTES / 1024} KiB (by ${this.#overfullEngine})`;
     throw new EditRefused(`There is no more room on this board: it shows ${limitText}. Take something away first.`);
   }
 
-  private receiveTell(from: NodeId, { batches }: BoardMessageOf<'tell'>): void {
-    this.acceptMessage(from, batches.length, (newBatches) => {
-      for (const batch of batches) if (this.receivePushed(from, batch, newBatches) === 'invalid') return;
+  #receiveTell(from: NodeId, { batches }: BoardMessageOf<'tell'>): void {
+    this.#acceptMessage(from, batches.length, (newBatches) => {
+      for (const batch of batches) if (this.#receivePushed(from, batch, newBatches) === 'invalid') return;
     });
   }
 
-  private receivePushed(from: NodeId, batch: PushedBatch, newBatches: EditBatch[]): Obstacle | null {
-    const decoded = this.decodeIfNew(from, batch);
-    if (decoded === null) this.handleVerifiedPush(from, batch);
+  #receivePushed(from: NodeId, batch: PushedBatch, newBatches: EditBatch[]): Obstacle | null {
+    const decoded = this.#decodeIfNew(from, batch);
+    if (decoded === null) this.#handleVerifiedPush(from, batch);
     if (decoded === null || decoded === 'invalid') return decoded;
-    const obstacle = this.acceptPushed(decoded, newBatches);
+    const obstacle = this.#acceptPushed(decoded, newBatches);
     if (obstacle !== 'early') return obstacle;
-    if (!this.isSigned(batch)) return this.refuseAndBlame(from, 'signature', batch);
+    if (!this.#isSigned(batch)) return this.#refuseAndBlame(from, 'signature', batch);
     this.earlyBatches.hold(decoded);
     return 'early';
   }
 
-  private acceptPushed(decoded: DecodedBatch, newBatches: EditBatch[]): Obstacle | null {
+  #acceptPushed(decoded: DecodedBatch, newBatches: EditBatch[]): Obstacle | null {
     const { from, batch } = decoded;
-    const accepted = this.acceptBatch(decoded, { isRepair: false });
+    const accepted = this.#acceptBatch(decoded, { isRepair: false });
     if (accepted === 'early' || accepted === 'invalid') return accepted;
     if (accepted !== null) {
       newBatches.push(accepted);
-      this.liveEditAt = this.host.monotonic();
+      this.#liveEditAt = this.host.monotonic();
     }
-    this.handleVerifiedPush(from, batch);
+    this.#handleVerifiedPush(from, batch);
     return null;
   }
 
@@ -528,52 +528,52 @@ export class Board implements Protocol<BoardMessage> {
    * Tells `sender` about a pushed batch, if this node has verified the same batch. An unverified batch must neither be
    * passed on nor change a spanning tree.
    */
-  private handleVerifiedPush(from: NodeId, pushed: PushedBatch): void {
+  #handleVerifiedPush(from: NodeId, pushed: PushedBatch): void {
     const ownCopy = this.batches.find(pushed, pushed.last);
     if (ownCopy !== undefined && isSameBytes(ownCopy.hash, pushed.hash)) this.sender.handlePush(from, ownCopy, pushed);
   }
 
-  private receiveOffer(from: NodeId, { counts }: BoardMessageOf<'offer'>): void {
+  #receiveOffer(from: NodeId, { counts }: BoardMessageOf<'offer'>): void {
     for (const [node, incarnation, last] of counts) this.sender.learnFromBatch(from, { node, incarnation, last });
-    this.requests.receiveOffer(from, counts);
+    this.#requests.receiveOffer(from, counts);
   }
 
-  private receiveChecksum(from: NodeId, { checksum }: BoardMessageOf<'checksum'>): void {
-    if (isSameBytes(checksum, this.batches.checksum())) this.syncLimits.noteAgreement(from);
-    else if (this.syncLimits.takePrompt(from)) this.sendDigest(from, { isReply: false });
+  #receiveChecksum(from: NodeId, { checksum }: BoardMessageOf<'checksum'>): void {
+    if (isSameBytes(checksum, this.batches.checksum())) this.#syncLimits.noteAgreement(from);
+    else if (this.#syncLimits.takePrompt(from)) this.#sendDigest(from, { isReply: false });
   }
 
-  private receiveDigest(from: NodeId, digest: BoardMessageOf<'digest'>): void {
+  receiveDigest(from: NodeId, digest: BoardMessageOf<'digest'>): void {
     this.sender.learnFromDigest(from, chainEndsOf(digest));
     // Send waiting edits first. Otherwise the reply would repeat them.
     this.sender.flush();
     const heads = this.batches.evidenceFor(digest);
-    if (heads.length > 0 && this.syncLimits.takePrompt(from, encodedBytes(heads)))
+    if (heads.length > 0 && this.#syncLimits.takePrompt(from, encodedBytes(heads)))
       this.send(from, { type: 'evidence', heads });
-    for (const repair of this.syncLimits.repairsFor(from, this.batches.missing(digest))) this.send(from, repair);
-    if (!digest.isReply && this.isInTeam(from) && this.batches.isBehind(digest) && this.syncLimits.takePrompt(from))
-      this.sendDigest(from, { isReply: true });
+    for (const repair of this.#syncLimits.repairsFor(from, this.batches.missing(digest))) this.send(from, repair);
+    if (!digest.isReply && this.#isInTeam(from) && this.batches.isBehind(digest) && this.#syncLimits.takePrompt(from))
+      this.#sendDigest(from, { isReply: true });
   }
 
-  private receiveRepair(from: NodeId, { batches, hasMore }: BoardMessageOf<'repair'>): void {
-    if (hasMore) this.syncSoon(from);
+  #receiveRepair(from: NodeId, { batches, hasMore }: BoardMessageOf<'repair'>): void {
+    if (hasMore) this.#syncSoon(from);
     const repaired: EditBatch[] = [];
-    this.acceptMessage(from, batches.length, (newBatches) => {
+    this.#acceptMessage(from, batches.length, (newBatches) => {
       for (const batch of batches) {
-        const decoded = this.decodeIfNew(from, batch);
+        const decoded = this.#decodeIfNew(from, batch);
         if (decoded === 'invalid') break;
-        const accepted = decoded && this.acceptBatch(decoded, { isRepair: true });
+        const accepted = decoded && this.#acceptBatch(decoded, { isRepair: true });
         if (accepted === 'invalid') break;
-        if (accepted === 'early') this.syncSoon(from);
+        if (accepted === 'early') this.#syncSoon(from);
         else if (accepted !== null) repaired.push(accepted);
       }
       newBatches.push(...repaired);
     });
     if (repaired.length === 0) return;
     this.host.record('repaired', { from, edits: repaired.reduce((sum, { edits }) => sum + edits.length, 0) });
-    this.syncLimits.noteRepaired(from, repaired);
-    if (!this.syncLimits.takePrompt(from)) return;
-    if (!hasMore) this.announceRepair(from);
+    this.#syncLimits.noteRepaired(from, repaired);
+    if (!this.#syncLimits.takePrompt(from)) return;
+    if (!hasMore) this.#announceRepair(from);
     // These authors' spanning trees didn't bring the batches in time, and this neighbour did. So it joins those trees.
     const authors = new Set(repaired.flatMap(({ node }) => (node === from || node === this.self.node ? [] : node)));
     if (authors.size > 0) this.sender.graft(from, [...authors]);
@@ -583,9 +583,9 @@ export class Board implements Protocol<BoardMessage> {
    * Nobody pushes repaired batches on, and after a heal the other neighbours lack them too. The new checksum makes them
    * ask. But in a busy class, a repair has mostly just overtaken a push, and a checksum would draw digests in vain.
    */
-  private announceRepair(from: NodeId): void {
-    if (this.isBusy && !this.sender.pushesFirstBatches) return;
-    for (const id of this.host.neighbours()) if (id !== from && this.isInTeam(id)) this.sendChecksum(id);
+  #announceRepair(from: NodeId): void {
+    if (this.#isBusy && !this.sender.pushesFirstBatches) return;
+    for (const id of this.host.neighbours()) if (id !== from && this.#isInTeam(id)) this.#sendChecksum(id);
   }
 
   /**
@@ -593,118 +593,118 @@ export class Board implements Protocol<BoardMessage> {
    *
    * @param accept applies the message's batches, and adds the new ones to `newBatches`
    */
-  private acceptMessage(from: NodeId, batchCount: number, accept: (newBatches: EditBatch[]) => void): void {
-    if (this.store.bytes >= MAX_BOARD_BYTES || this.log.typedLetterCount > 2 * FULL_BOARD_LETTERS)
-      return void this.refuse(from, 'board', 'full', batchCount);
-    const hasNews = this.acceptTogether(accept);
+  #acceptMessage(from: NodeId, batchCount: number, accept: (newBatches: EditBatch[]) => void): void {
+    if (this.store.bytes >= MAX_BOARD_BYTES || this.#log.typedLetterCount > 2 * FULL_BOARD_LETTERS)
+      return void this.#refuse(from, 'board', 'full', batchCount);
+    const hasNews = this.#acceptTogether(accept);
     if (!hasNews || this.earlyBatches.isEmpty) return;
-    this.cancelReleaseTimer ??= this.host.after(0, () => {
-      this.cancelReleaseTimer = null;
+    this.#cancelReleaseTimer ??= this.host.after(0, () => {
+      this.#cancelReleaseTimer = null;
       this.earlyBatches.chargeFor(() =>
-        this.acceptTogether((newBatches) =>
-          this.earlyBatches.release((early) => this.acceptPushed(early, newBatches) !== 'early'),
+        this.#acceptTogether((newBatches) =>
+          this.earlyBatches.release((early) => this.#acceptPushed(early, newBatches) !== 'early'),
         ),
       );
     });
   }
 
   /** Runs `accept` as one transaction, and stores and passes on what was new. Returns whether anything was. */
-  private acceptTogether(accept: (newBatches: EditBatch[]) => void): boolean {
+  #acceptTogether(accept: (newBatches: EditBatch[]) => void): boolean {
     const newBatches: EditBatch[] = [];
-    this.inTransaction(() => accept(newBatches));
+    this.#inTransaction(() => accept(newBatches));
     const hasNews = newBatches.length > 0;
-    if (hasNews) this.storeSoon(newBatches);
+    if (hasNews) this.#storeSoon(newBatches);
     this.sender.sendDue();
-    if (hasNews) this.notifyChanged();
+    if (hasNews) this.#notifyChanged();
     return hasNews;
   }
 
-  private storeSoon(batches: readonly EditBatch[]): void {
+  #storeSoon(batches: readonly EditBatch[]): void {
     this.store.queue(batches.flatMap((batch) => [...batch.edits, encodeBody(headOf(batch))]));
-    this.cancelStoreTimer ??= this.host.after(STORE_WITHIN_MS, () => this.storeNow());
+    this.#cancelStoreTimer ??= this.host.after(STORE_WITHIN_MS, () => this.storeNow());
   }
 
   /** Null if this node has no use for the batch. */
-  private decodeIfNew(from: NodeId, received: PushedBatch): DecodedBatch | 'invalid' | null {
+  #decodeIfNew(from: NodeId, received: PushedBatch): DecodedBatch | 'invalid' | null {
     this.sender.learnFromBatch(from, received);
     if (!this.isNew(received)) return null;
     const batch = { ...received, ...copyOf(received) };
     const edits = decodeEditsOf(batch);
-    return edits === null ? this.refuseAndBlame(from, 'edit', batch) : { from, batch, edits };
+    return edits === null ? this.#refuseAndBlame(from, 'edit', batch) : { from, batch, edits };
   }
 
-  private isNew(batch: BatchHead): boolean {
+  isNew(batch: BatchHead): boolean {
     // Nobody else can have edits of this node's incarnation that it doesn't know.
     if (batch.node === this.self.node && batch.incarnation >= this.self.incarnation) return false;
-    return this.signed.isNew(batch);
+    return this.#signed.isNew(batch);
   }
 
   /** Takes all of a batch or nothing. Returns this node's own copy of it, or null if it's known or doesn't fit. */
-  private acceptBatch(
+  #acceptBatch(
     { from, batch: received, edits }: DecodedBatch,
     { isRepair }: Pick<Arrival, 'isRepair'>,
   ): EditBatch | Obstacle | null {
     if (!this.isNew(received)) return null;
     const batch = { ...headOf(received), edits: received.edits };
-    const refusal = this.signed.append(batch, edits, this.isSigned);
+    const refusal = this.#signed.append(batch, edits, this.#isSigned);
     if (refusal === 'early') return 'early';
-    if (refusal === 'full') return this.refuse(from, 'board', 'full', edits.length);
-    if (refusal === 'forged') return this.refuseAndBlame(from, 'signature', batch);
+    if (refusal === 'full') return this.#refuse(from, 'board', 'full', edits.length);
+    if (refusal === 'forged') return this.#refuseAndBlame(from, 'signature', batch);
     // A sync finds out whether its author has forked.
-    if (refusal === 'diverges') this.syncSoon(from);
+    if (refusal === 'diverges') this.#syncSoon(from);
     if (refusal !== null) return null;
-    this.syncLimits.noteNew(batch);
+    this.#syncLimits.noteNew(batch);
     if (this.recordsArrivals) {
       const { node, incarnation, first, last } = batch;
       this.latestArrival = { edition: this.edition, node, incarnation, first, last, from, isRepair };
       this.host.record(ARRIVAL_KIND, { ...this.latestArrival });
     }
-    for (const record of this.log.records.slice(-edits.length))
-      for (const { engine, operation } of this.applyRecord(record))
-        this.refuse(from, engine, 'operation', operation!.length);
+    for (const record of this.#log.records.slice(-edits.length))
+      for (const { engine, operation } of this.#applyRecord(record))
+        this.#refuse(from, engine, 'operation', operation!.length);
     return batch;
   }
 
-  private readonly isSigned: IsSigned = (head) =>
+  readonly #isSigned: IsSigned = (head) =>
     this.earlyBatches.hasVerified(head) || this.host.hasSigned(head.node, signedTextOf(head, this.edition), head.proof);
 
   /** Drops the edits of every author that these heads prove to have forked. */
-  private receiveEvidence(from: NodeId, heads: readonly BatchHead[]): void {
-    const { newForks, forged } = this.signed.noteForks(heads, this.isSigned);
+  #receiveEvidence(from: NodeId, heads: readonly BatchHead[]): void {
+    const { newForks, forged } = this.#signed.noteForks(heads, this.#isSigned);
     for (const fork of newForks) {
       this.store.append([encodeBody(fork)]);
       this.host.record('forked', { author: fork[0].node, incarnation: fork[0].incarnation, from });
     }
-    if (forged !== null) this.refuseAndBlame(from, 'signature', forged);
+    if (forged !== null) this.#refuseAndBlame(from, 'signature', forged);
     if (newForks.length === 0) return;
     // No engine can undo an edit, so all are rebuilt without the forked authors.
     this.sender.flush();
-    this.reload();
+    this.#reload();
   }
 
   /** Rebuilds the logs and the engines from what is on the disk. */
-  private reload(): void {
-    for (const { engine } of this.engines) engine.dispose();
-    this.engines = this.factories.map((factory) => this.newEngine(factory));
-    this.signed = new SignedLog();
-    this.reported = null;
-    this.load();
-    this.notifyChanged();
-    this.syncSchedule.bringForward(QUICK_SYNC_MS);
+  #reload(): void {
+    for (const { engine } of this.#engines) engine.dispose();
+    this.#engines = this.#factories.map((factory) => this.#newEngine(factory));
+    this.#signed = new SignedLog();
+    this.#reported = null;
+    this.#load();
+    this.#notifyChanged();
+    this.#syncSchedule.bringForward(QUICK_SYNC_MS);
   }
 
   /** The `name` field for this node's next edit. It's left out if earlier edits carry that name, or if it's invalid. */
-  private nameFieldIfChanged(): Pick<WireEdit, 'name'> {
+  #nameFieldIfChanged(): Pick<WireEdit, 'name'> {
     const { success, output: name } = v.safeParse(nameSchema, this.ownName());
-    return success && name !== this.log.names.get(this.self.node) ? { name } : {};
+    return success && name !== this.#log.names.get(this.self.node) ? { name } : {};
   }
 
   /**
    * Applies a local edit in every engine, and returns its effects: what it did in each, with the operation that other
    * nodes need. An engine that has failed adds no effect, so to other nodes it looks as if this node didn't run it.
    */
-  private applyOwnEdit(edit: Edit): EngineEffect[] {
-    return this.engines.flatMap((boardEngine) => {
+  #applyOwnEdit(edit: Edit): EngineEffect[] {
+    return this.#engines.flatMap((boardEngine) => {
       const effect = boardEngine.apply(edit);
       // With an invalid effect, other nodes would refuse the whole edit, and all that follow it.
       if (!v.is(effectSchema, effect)) boardEngine.engine.stop('Its operation is too large to send.');
@@ -713,65 +713,65 @@ export class Board implements Protocol<BoardMessage> {
   }
 
   /** Gives an edit from the log to all engines, and returns the effects whose operations are invalid. */
-  private applyRecord(record: LoggedEdit): readonly EngineEffect[] {
+  #applyRecord(record: LoggedEdit): readonly EngineEffect[] {
     const { edit, effects, hybridTime } = record;
-    this.addToLedgers(record);
-    this.hybridClock.receive(hybridTime);
+    this.#addToLedgers(record);
+    this.#hybridClock.receive(hybridTime);
     return effects.filter(
       ({ engine, operation }) => operation !== null && this.engine(engine)?.receive(edit, operation) === false,
     );
   }
 
   /** Runs `receive` as one transaction in every engine. */
-  private inTransaction<Result>(receive: () => Result, [first, ...rest] = this.engines): Result {
-    return first ? first.inTransaction(() => this.inTransaction(receive, rest)) : receive();
+  #inTransaction<Result>(receive: () => Result, [first, ...rest] = this.#engines): Result {
+    return first ? first.inTransaction(() => this.#inTransaction(receive, rest)) : receive();
   }
 
-  private isInTeam(id: NodeId): boolean {
+  #isInTeam(id: NodeId): boolean {
     return this.team?.includes(id) ?? true;
   }
 
-  private syncSoon(neighbour: NodeId): void {
-    if (!this.isInTeam(neighbour)) return;
-    if (!this.syncSoonWith.has(neighbour) && !this.syncLimits.takePrompt(neighbour)) return;
-    this.syncSoonWith.add(neighbour);
-    this.syncSchedule.bringForward(QUICK_SYNC_MS);
+  #syncSoon(neighbour: NodeId): void {
+    if (!this.#isInTeam(neighbour)) return;
+    if (!this.#syncSoonWith.has(neighbour) && !this.#syncLimits.takePrompt(neighbour)) return;
+    this.#syncSoonWith.add(neighbour);
+    this.#syncSchedule.bringForward(QUICK_SYNC_MS);
   }
 
   /**
    * Begins a sync with one neighbour, and returns the time until the next sync. Any neighbour can ask to be next, again
    * and again, so after a period of those, the partner is a random one, whoever is waiting.
    */
-  private syncWithNeighbour(): Milliseconds {
+  #syncWithNeighbour(): Milliseconds {
     const now = this.host.monotonic();
-    const [waiting] = this.syncSoonWith;
-    this.servesWaitingSince ??= now;
-    const isRandom = waiting === undefined || now - this.servesWaitingSince >= SYNC_PERIOD_MS;
-    if (isRandom) this.servesWaitingSince = null;
-    const partner = isRandom ? this.syncSchedule.pickPartner((id) => this.isInTeam(id)) : waiting;
+    const [waiting] = this.#syncSoonWith;
+    this.#servesWaitingSince ??= now;
+    const isRandom = waiting === undefined || now - this.#servesWaitingSince >= SYNC_PERIOD_MS;
+    if (isRandom) this.#servesWaitingSince = null;
+    const partner = isRandom ? this.#syncSchedule.pickPartner((id) => this.#isInTeam(id)) : waiting;
     const busyPeriodMs = Math.max(BUSY_SYNC_PERIOD_MS.min, BUSY_SYNC_PERIOD_MS.perAuthor * this.seen.size);
     // Syncs that neighbours have asked for don't count, or one could keep this node from syncing with the others.
-    const isDue = !isRandom || !this.isBusy || now - this.syncedAt >= busyPeriodMs;
+    const isDue = !isRandom || !this.#isBusy || now - this.#syncedAt >= busyPeriodMs;
     if (partner !== undefined && isDue) {
-      if (isRandom) this.syncedAt = now;
-      this.syncSoonWith.delete(partner);
-      this.syncSchedule.lastPartner = partner;
-      if (isRandom) this.syncLimits.noteOwnSync(partner);
-      if (isRandom && !this.isBusy) this.sendChecksum(partner);
-      else this.sendDigest(partner, { isReply: false });
+      if (isRandom) this.#syncedAt = now;
+      this.#syncSoonWith.delete(partner);
+      this.#syncSchedule.lastPartner = partner;
+      if (isRandom) this.#syncLimits.noteOwnSync(partner);
+      if (isRandom && !this.#isBusy) this.#sendChecksum(partner);
+      else this.#sendDigest(partner, { isReply: false });
     }
-    return this.syncSoonWith.size > 0 ? QUICK_SYNC_MS : SYNC_PERIOD_MS;
+    return this.#syncSoonWith.size > 0 ? QUICK_SYNC_MS : SYNC_PERIOD_MS;
   }
 
-  private get isBusy(): boolean {
-    return this.host.monotonic() - this.liveEditAt < SYNC_PERIOD_MS;
+  get #isBusy(): boolean {
+    return this.host.monotonic() - this.#liveEditAt < SYNC_PERIOD_MS;
   }
 
-  private sendChecksum(to: NodeId): void {
+  #sendChecksum(to: NodeId): void {
     this.send(to, { type: 'checksum', checksum: this.batches.checksum() });
   }
 
-  private sendDigest(to: NodeId, { isReply }: { readonly isReply: boolean }): void {
+  #sendDigest(to: NodeId, { isReply }: { readonly isReply: boolean }): void {
     this.send(to, { type: 'digest', ...this.batches.digest(), isReply });
   }
 
@@ -782,26 +782,26 @@ export class Board implements Protocol<BoardMessage> {
    * @param reason what was invalid ('edit', 'signature' or 'operation'), or 'full' if the board has no room
    * @param size in bytes, except for a full board: then it counts batches or edits
    */
-  private refuse(peer: NodeId, engine: string, reason: string, size: number): null {
+  #refuse(peer: NodeId, engine: string, reason: string, size: number): null {
     this.host.record('refused', { peer, engine, what: reason, bytes: size });
     return null;
   }
 
   /** Nodes only pass on what they have verified, byte for byte. So this neighbour has made it up. */
-  private refuseAndBlame(peer: NodeId, what: 'edit' | 'signature', item: BatchHead): 'invalid' {
-    this.refuse(peer, 'board', what, encodedBytes(item));
+  #refuseAndBlame(peer: NodeId, what: 'edit' | 'signature', item: BatchHead): 'invalid' {
+    this.#refuse(peer, 'board', what, encodedBytes(item));
     this.host.blame(peer, what === 'edit' ? 'schema' : 'signature');
     return 'invalid';
   }
 
-  private notifyChanged(): void {
-    this.changeCount += 1;
-    if (this.changeCount % MEASURE_EVERY_CHANGES === 0) this.measureContent();
-    for (const listener of this.listeners) listener();
+  #notifyChanged(): void {
+    this.#changeCount += 1;
+    if (this.#changeCount % MEASURE_EVERY_CHANGES === 0) this.#measureContent();
+    for (const listener of this.#listeners) listener();
   }
 
-  private measureContent(): void {
-    this.overfullEngine = this.engines.find(({ engine }) => engine.showsMoreThan(MAX_CONTENT_BYTES))?.name;
+  #measureContent(): void {
+    this.#overfullEngine = this.#engines.find(({ engine }) => engine.showsMoreThan(MAX_CONTENT_BYTES))?.name;
   }
 }
 

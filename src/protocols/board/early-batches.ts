@@ -42,41 +42,41 @@ export interface DecodedBatch {
  * sync brings them in a message that the tab charges it for.
  */
 export class EarlyBatches {
-  private readonly host: Pick<Host<never>, 'after' | 'monotonic'>;
-  private readonly releaseTime: Allowance;
-  private readonly onDropped: (from: NodeId) => void;
+  readonly #host: Pick<Host<never>, 'after' | 'monotonic'>;
+  readonly #releaseTime: Allowance;
+  readonly #onDropped: (from: NodeId) => void;
   /** In order of arrival, each with the function that cancels its timer. */
-  private readonly held = new Map<DecodedBatch, Cancel>();
+  readonly #held = new Map<DecodedBatch, Cancel>();
 
   constructor(host: Pick<Host<never>, 'after' | 'monotonic'>, onDropped: (from: NodeId) => void) {
-    this.host = host;
-    this.releaseTime = new Allowance(host, RELEASE_TIME_MS);
-    this.onDropped = onDropped;
+    this.#host = host;
+    this.#releaseTime = new Allowance(host, RELEASE_TIME_MS);
+    this.#onDropped = onDropped;
   }
 
   /** Whether a held batch has this very head, whose signature therefore needs no second check. */
   hasVerified(head: BatchHead): boolean {
-    return [...this.held.keys()].some(({ batch }) => isSameHead(batch, head));
+    return [...this.#held.keys()].some(({ batch }) => isSameHead(batch, head));
   }
 
   get isEmpty(): boolean {
-    return this.held.size === 0;
+    return this.#held.size === 0;
   }
 
   /** @param earlyBatch must have its author's signature */
   hold(earlyBatch: DecodedBatch): void {
-    const sameSenderBatches = [...this.held.keys(), earlyBatch].filter(({ from }) => from === earlyBatch.from);
+    const sameSenderBatches = [...this.#held.keys(), earlyBatch].filter(({ from }) => from === earlyBatch.from);
     const bytes = sameSenderBatches.reduce((sum, { batch }) => sum + encodedBytes(batch), 0);
     const isFull =
-      this.held.size === MAX_HELD_BATCHES ||
+      this.#held.size === MAX_HELD_BATCHES ||
       sameSenderBatches.length > MAX_HELD_PER_NEIGHBOUR.batches ||
       bytes > MAX_HELD_PER_NEIGHBOUR.bytes;
-    if (isFull || !this.releaseTime.hasTokens(earlyBatch.from)) return this.onDropped(earlyBatch.from);
+    if (isFull || !this.#releaseTime.hasTokens(earlyBatch.from)) return this.#onDropped(earlyBatch.from);
     const drop = () => {
-      this.held.delete(earlyBatch);
-      this.onDropped(earlyBatch.from);
+      this.#held.delete(earlyBatch);
+      this.#onDropped(earlyBatch.from);
     };
-    this.held.set(earlyBatch, this.host.after(MAX_HOLD_MS, drop));
+    this.#held.set(earlyBatch, this.#host.after(MAX_HOLD_MS, drop));
   }
 
   /**
@@ -84,12 +84,12 @@ export class EarlyBatches {
    * one batch may be what another has waited for.
    */
   release(tryAccept: (earlyBatch: DecodedBatch) => boolean): void {
-    for (let sizeBefore = Infinity; this.held.size < sizeBefore;) {
-      sizeBefore = this.held.size;
-      for (const [earlyBatch, cancel] of this.held) {
+    for (let sizeBefore = Infinity; this.#held.size < sizeBefore;) {
+      sizeBefore = this.#held.size;
+      for (const [earlyBatch, cancel] of this.#held) {
         if (!tryAccept(earlyBatch)) continue;
         cancel();
-        this.held.delete(earlyBatch);
+        this.#held.delete(earlyBatch);
       }
     }
   }
@@ -99,17 +99,17 @@ export class EarlyBatches {
    * the time is shared out by size.
    */
   chargeFor(step: () => void): void {
-    const heldBefore = [...this.held.keys()];
-    const startedAt = this.host.monotonic();
+    const heldBefore = [...this.#held.keys()];
+    const startedAt = this.#host.monotonic();
     step();
-    const tookMs = this.host.monotonic() - startedAt;
-    const released = heldBefore.filter((earlyBatch) => !this.held.has(earlyBatch));
+    const tookMs = this.#host.monotonic() - startedAt;
+    const released = heldBefore.filter((earlyBatch) => !this.#held.has(earlyBatch));
     const bytes = released.reduce((sum, { batch }) => sum + encodedBytes(batch), 0);
-    for (const { from, batch } of released) this.releaseTime.charge(from, (tookMs * encodedBytes(batch)) / bytes);
+    for (const { from, batch } of released) this.#releaseTime.charge(from, (tookMs * encodedBytes(batch)) / bytes);
   }
 
   neighbourDown(id: NodeId): void {
-    this.releaseTime.forget(id);
+    this.#releaseTime.forget(id);
   }
 
   clear(): void {

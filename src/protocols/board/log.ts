@@ -42,25 +42,25 @@ export class EditLog {
   /** By node: the latest name that its edits have carried. */
   readonly names = new Map<NodeId, string>();
   /** How many edits of each author the log holds. */
-  private readonly counts = new Map<ReplicaKey, number>();
+  readonly #counts = new Map<ReplicaKey, number>();
   /** Each author's edits, from its first on. */
-  private readonly editsByAuthor = new Map<ReplicaKey, Edit[]>();
+  readonly #editsByAuthor = new Map<ReplicaKey, Edit[]>();
   /** Each author's latest edit, in order of arrival. */
-  private readonly latestEdits = new Map<ReplicaKey, Edit>();
+  readonly #latestEdits = new Map<ReplicaKey, Edit>();
 
-  private readonly isDropped: (author: Replica) => boolean;
+  readonly #isDropped: (author: Replica) => boolean;
 
   /** @param isDropped whether that author was caught equivocating. Other edits then don't wait for its edits */
   constructor(isDropped: (author: Replica) => boolean) {
-    this.isDropped = isDropped;
+    this.#isDropped = isDropped;
   }
 
   get seen(): VersionVector {
-    return this.counts;
+    return this.#counts;
   }
 
   hasRoomFor(author: Replica): boolean {
-    return this.editCountOf(author) > 0 || this.counts.size < MAX_REPLICAS;
+    return this.#editCountOf(author) > 0 || this.#counts.size < MAX_REPLICAS;
   }
 
   /**
@@ -71,9 +71,9 @@ export class EditLog {
    * worked out if one node forks, and its edits are dropped.
    */
   causesOfNext(author: Replica): EditCount[] {
-    const seenBefore = this.latestEdits.get(replicaKeyOf(author))?.seen;
+    const seenBefore = this.#latestEdits.get(replicaKeyOf(author))?.seen;
     const causes: Edit[] = [];
-    for (const [key, edit] of [...this.latestEdits].reverse()) {
+    for (const [key, edit] of [...this.#latestEdits].reverse()) {
       const isIn = (seen: VersionVector | undefined) => (seen?.get(key) ?? 0) >= edit.number;
       if (isIn(seenBefore)) continue;
       const witnesses = new Set(causes.flatMap((cause) => (isIn(cause.seen) ? cause.author.node : [])));
@@ -86,7 +86,7 @@ export class EditLog {
   causalPastOf(counts: Iterable<readonly [ReplicaKey, number]>): Map<ReplicaKey, number> {
     const past = new Map<ReplicaKey, number>();
     for (const [key, count] of counts) {
-      const edits = this.editsByAuthor.get(key) ?? [];
+      const edits = this.#editsByAuthor.get(key) ?? [];
       if (count > (past.get(key) ?? 0)) mergeSeen(past, edits[Math.min(count, edits.length) - 1]?.seen);
     }
     return past;
@@ -95,10 +95,10 @@ export class EditLog {
   /** `gap` means that an edit that this one depends on is still missing, and `full` that the log has no room. */
   classify(wireEdit: Replica & Pick<WireEdit, 'number' | 'causes'>): 'new' | 'known' | 'gap' | 'full' {
     const { number, causes } = wireEdit;
-    const count = this.editCountOf(wireEdit);
+    const count = this.#editCountOf(wireEdit);
     if (number <= count) return 'known';
     // Only direct causes need checking, because the log has all that those depend on.
-    if (number > count + 1 || causes.some((seen) => seen.count > this.editCountOf(seen) && !this.isDropped(seen)))
+    if (number > count + 1 || causes.some((seen) => seen.count > this.#editCountOf(seen) && !this.#isDropped(seen)))
       return 'gap';
     return this.hasRoomFor(wireEdit) && this.records.length < MAX_EDITS ? 'new' : 'full';
   }
@@ -106,12 +106,12 @@ export class EditLog {
   /** Returns false, without any effect, if the edit isn't new. */
   append(wireEdit: WireEdit): boolean {
     if (this.classify(wireEdit) !== 'new') return false;
-    const [key, edit] = [replicaKeyOf(wireEdit), this.editOf(wireEdit)];
-    this.counts.set(key, edit.number);
-    if (!this.editsByAuthor.has(key)) this.editsByAuthor.set(key, []);
-    this.editsByAuthor.get(key)!.push(edit);
-    this.latestEdits.delete(key);
-    this.latestEdits.set(key, edit);
+    const [key, edit] = [replicaKeyOf(wireEdit), this.#editOf(wireEdit)];
+    this.#counts.set(key, edit.number);
+    if (!this.#editsByAuthor.has(key)) this.#editsByAuthor.set(key, []);
+    this.#editsByAuthor.get(key)!.push(edit);
+    this.#latestEdits.delete(key);
+    this.#latestEdits.set(key, edit);
     // An edit only carries its hybrid time if that differs from the wall clock's.
     const record = { edit, effects: wireEdit.effects, hybridTime: wireEdit.hybrid ?? hybridTimeOf(edit.wallClockMs) };
     this.records.push(record);
@@ -121,15 +121,15 @@ export class EditLog {
   }
 
   /** Every node works out the same version vector, in which no answer lacks its question. */
-  private editOf({ node, incarnation, number, causes, wallClockMs, action }: WireEdit): Edit {
+  #editOf({ node, incarnation, number, causes, wallClockMs, action }: WireEdit): Edit {
     const author = { node, incarnation };
     const dependencies = [{ ...author, count: number - 1 }, ...causes];
     const seen = this.causalPastOf(dependencies.map((other) => [replicaKeyOf(other), other.count] as const));
     return { author, number, seen: seen.set(replicaKeyOf(author), number), wallClockMs, action };
   }
 
-  private editCountOf(author: Replica): number {
-    return this.counts.get(replicaKeyOf(author)) ?? 0;
+  #editCountOf(author: Replica): number {
+    return this.#counts.get(replicaKeyOf(author)) ?? 0;
   }
 }
 
@@ -170,46 +170,46 @@ function decodeStoredItem(bytes: Uint8Array): StoredItem[] {
 }
 
 export class EditStore {
-  private readonly disk: ProtocolDisk;
+  readonly #disk: ProtocolDisk;
   /** The newest block: its items in base64, each encoded as a list of one, separated by spaces. */
-  private openBlock = '';
+  #openBlock = '';
   /** Items that wait for the next `flush`. */
-  private queued: Uint8Array[] = [];
-  private openBlockBytes = 0;
-  private blockNumber = 0;
-  private totalBytes = 0;
+  #queued: Uint8Array[] = [];
+  #openBlockBytes = 0;
+  #blockNumber = 0;
+  #totalBytes = 0;
 
   constructor(disk: ProtocolDisk) {
-    this.disk = disk;
+    this.#disk = disk;
   }
 
   get bytes(): number {
-    return this.totalBytes;
+    return this.#totalBytes;
   }
 
   /** Which board is stored: the number goes up each time the teacher clears the board. */
   get edition(): number {
-    return Number(this.disk.get(EDITION_KEY) ?? 0);
+    return Number(this.#disk.get(EDITION_KEY) ?? 0);
   }
 
   /** Deletes all edits, in the same write as it stores the new edition. Call `load` afterwards. */
   wipe(edition: number): void {
-    for (const key of this.disk.keys()) this.disk.delete(key);
-    this.disk.put(EDITION_KEY, edition);
+    for (const key of this.#disk.keys()) this.#disk.delete(key);
+    this.#disk.put(EDITION_KEY, edition);
   }
 
   /** Loads everything, in the order in which it was stored. Call it before `append`. */
   load(): StoredItem[] {
-    const keys = this.disk.keys().filter((key) => key.startsWith(BLOCK_KEY_PREFIX));
-    this.blockNumber =
+    const keys = this.#disk.keys().filter((key) => key.startsWith(BLOCK_KEY_PREFIX));
+    this.#blockNumber =
       keys.reduce((highest, key) => Math.max(highest, Number(key.slice(BLOCK_KEY_PREFIX.length))), 0) + 1;
-    this.queued = [];
-    this.openBlock = '';
-    this.openBlockBytes = 0;
+    this.#queued = [];
+    this.#openBlock = '';
+    this.#openBlockBytes = 0;
     const stored = keys
-      .flatMap((key) => String(this.disk.get(key)).split(' '))
+      .flatMap((key) => String(this.#disk.get(key)).split(' '))
       .flatMap((text) => decodeByteList(fromBase64(text) ?? new Uint8Array()) ?? []);
-    this.totalBytes = stored.reduce((sum, { length }) => sum + length, 0);
+    this.#totalBytes = stored.reduce((sum, { length }) => sum + length, 0);
     return stored.flatMap(decodeStoredItem);
   }
 
@@ -222,27 +222,27 @@ export class EditStore {
   /** Queues items for the next `append` or `flush`. A crash before then loses all of them. */
   queue(items: readonly Uint8Array[]): void {
     for (const item of items) {
-      this.queued.push(item);
-      this.totalBytes += item.length;
+      this.#queued.push(item);
+      this.#totalBytes += item.length;
     }
   }
 
   flush(): void {
-    if (this.queued.length === 0) return;
-    for (const item of this.queued.splice(0)) {
-      if (this.openBlockBytes + item.length > MAX_BLOCK_BYTES) {
-        this.writeOpenBlock();
-        this.openBlock = '';
-        this.openBlockBytes = 0;
-        this.blockNumber += 1;
+    if (this.#queued.length === 0) return;
+    for (const item of this.#queued.splice(0)) {
+      if (this.#openBlockBytes + item.length > MAX_BLOCK_BYTES) {
+        this.#writeOpenBlock();
+        this.#openBlock = '';
+        this.#openBlockBytes = 0;
+        this.#blockNumber += 1;
       }
-      this.openBlock += (this.openBlock === '' ? '' : ' ') + toBase64(encodeBody([item]));
-      this.openBlockBytes += item.length;
+      this.#openBlock += (this.#openBlock === '' ? '' : ' ') + toBase64(encodeBody([item]));
+      this.#openBlockBytes += item.length;
     }
-    this.writeOpenBlock();
+    this.#writeOpenBlock();
   }
 
-  private writeOpenBlock(): void {
-    if (this.openBlock !== '') this.disk.put(`${BLOCK_KEY_PREFIX}${this.blockNumber}`, this.openBlock);
+  #writeOpenBlock(): void {
+    if (this.#openBlock !== '') this.#disk.put(`${BLOCK_KEY_PREFIX}${this.#blockNumber}`, this.#openBlock);
   }
 }

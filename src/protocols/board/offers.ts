@@ -11,28 +11,28 @@ import { MAX_OFFER_BYTES, OFFER_KIND } from './annotations.ts';
  */
 export class CrdtOffers {
   /** A higher `tick` means a later event of that node. */
-  private readonly latestByNode = new Map<NodeId, { readonly tick: Tick; readonly code: string | null }>();
+  readonly #latestByNode = new Map<NodeId, { readonly tick: Tick; readonly code: string | null }>();
 
   add(event: Annotation): void {
     const { protocol, kind, node, detail } = event;
     if (protocol !== 'board' || kind !== OFFER_KIND) return;
-    const previous = this.latestByNode.get(node);
+    const previous = this.#latestByNode.get(node);
     // Ignore an event that is older than the node's latest, and new nodes beyond the limit.
-    if (previous ? previous.tick > tickOf(event) : this.latestByNode.size >= MAX_TRACKED_NODES) return;
+    if (previous ? previous.tick > tickOf(event) : this.#latestByNode.size >= MAX_TRACKED_NODES) return;
     const { code } = detail;
     const isOffer = typeof code === 'string' && code.length <= MAX_OFFER_BYTES;
-    this.latestByNode.set(node, { tick: tickOf(event), code: isOffer ? code : null });
+    this.#latestByNode.set(node, { tick: tickOf(event), code: isOffer ? code : null });
   }
 
   forget(node: NodeId): void {
-    this.latestByNode.delete(node);
+    this.#latestByNode.delete(node);
   }
 
   /** Returns each node's offered code, in the order of `nodes`. Nodes without an offer are left out. */
   codeByNode(nodes: readonly NodeId[]): ReadonlyMap<NodeId, string> {
     return new Map(
       nodes.flatMap((node) => {
-        const code = this.latestByNode.get(node)?.code ?? null;
+        const code = this.#latestByNode.get(node)?.code ?? null;
         return code === null ? [] : [[node, code] as const];
       }),
     );

@@ -44,39 +44,39 @@ interface Partner {
 }
 
 export class BoardReader {
-  private readonly page: ReaderEnvironment;
+  readonly #page: ReaderEnvironment;
   /** The nodes that may be worth asking, in the order of their turns. A node leaves once it isn't, and has rested. */
-  private readonly partners = new Map<NodeId, Partner>();
-  private isTakingTurns = false;
+  readonly #partners = new Map<NodeId, Partner>();
+  #isTakingTurns = false;
 
   constructor(page: ReaderEnvironment) {
-    this.page = page;
+    this.#page = page;
   }
 
   /** Call it when a node has reported an edit, or which edits it has. */
   consider(node: NodeId): void {
-    if (this.partners.has(node) || !this.page.board().isWorthAsking(node)) return;
-    this.partners.set(node, { restsUntil: -Infinity, isAsked: false, evidence: null });
-    if (!this.isTakingTurns) this.askInTurn();
+    if (this.#partners.has(node) || !this.#page.board().isWorthAsking(node)) return;
+    this.#partners.set(node, { restsUntil: -Infinity, isAsked: false, evidence: null });
+    if (!this.#isTakingTurns) this.#askInTurn();
   }
 
   receive(from: NodeId, frame: Uint8Array): void {
-    const partner = this.partners.get(from);
+    const partner = this.#partners.get(from);
     if (!partner?.isAsked) return;
     partner.isAsked = false;
-    const outcome = this.read(from, partner, decodeObserverSync(frame));
-    partner.restsUntil = this.page.now() + REST_MS[outcome];
+    const outcome = this.#read(from, partner, decodeObserverSync(frame));
+    partner.restsUntil = this.#page.now() + REST_MS[outcome];
     // After a reload, or with many teams, one answer doesn't bring everything.
-    this.askFirst((node) => this.page.board().isAhead(node));
+    this.#askFirst((node) => this.#page.board().isAhead(node));
   }
 
-  private read(from: NodeId, partner: Partner, answer: ObserverSync | null): keyof typeof REST_MS {
+  #read(from: NodeId, partner: Partner, answer: ObserverSync | null): keyof typeof REST_MS {
     if (answer === null) return 'invalid';
-    const { edition, log, syncedNodes } = this.page.board();
+    const { edition, log, syncedNodes } = this.#page.board();
     if (answer.edition !== edition) return 'nothingNew';
-    const isSigned = (head: BatchHead) => this.page.hasSigned(head.node, signedTextOf(head, edition), head.proof);
+    const isSigned = (head: BatchHead) => this.#page.hasSigned(head.node, signedTextOf(head, edition), head.proof);
     const { news, isValid } = log.add(answer, from, isSigned);
-    if (news.heads.length + news.batches.length > 0) this.page.onNews(edition, news);
+    if (news.heads.length + news.batches.length > 0) this.#page.onNews(edition, news);
     syncedNodes.add(from);
     if (!isValid) return 'invalid';
     log.noteWitness(from, answer);
@@ -84,19 +84,19 @@ export class BoardReader {
     return news.batches.length > 0 ? 'news' : 'nothingNew';
   }
 
-  private askInTurn(): void {
-    this.askFirst(() => true);
-    this.isTakingTurns = this.partners.size > 0;
-    if (this.isTakingTurns) this.page.after(ASK_EVERY_MS, () => this.askInTurn());
+  #askInTurn(): void {
+    this.#askFirst(() => true);
+    this.#isTakingTurns = this.#partners.size > 0;
+    if (this.#isTakingTurns) this.#page.after(ASK_EVERY_MS, () => this.#askInTurn());
   }
 
-  private askFirst(isWanted: (node: NodeId) => boolean): void {
-    const [board, now] = [this.page.board(), this.page.now()];
-    for (const [node, partner] of this.partners) {
+  #askFirst(isWanted: (node: NodeId) => boolean): void {
+    const [board, now] = [this.#page.board(), this.#page.now()];
+    for (const [node, partner] of this.#partners) {
       if (now < partner.restsUntil || !isWanted(node)) continue;
-      this.partners.delete(node);
-      if (!board.isWorthAsking(node) || !this.page.send(node, questionFor(board, partner))) continue;
-      this.partners.set(node, { ...partner, restsUntil: now + REST_MS.noAnswer, isAsked: true });
+      this.#partners.delete(node);
+      if (!board.isWorthAsking(node) || !this.#page.send(node, questionFor(board, partner))) continue;
+      this.#partners.set(node, { ...partner, restsUntil: now + REST_MS.noAnswer, isAsked: true });
       return;
     }
   }

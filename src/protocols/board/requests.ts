@@ -24,56 +24,59 @@ interface Offer {
  * of their offers. So an edit arrives once, and a neighbour that doesn't deliver only delays it.
  */
 export class Requests {
-  private readonly host: Pick<Host<BoardMessage>, 'monotonic' | 'after' | 'send'>;
-  private readonly editCountOf: (author: Replica) => number;
-  private readonly offersByAuthor = new Map<ReplicaKey, Offer[]>();
-  private cancelTimer: Cancel | null = null;
+  readonly #host: Pick<Host<BoardMessage>, 'monotonic' | 'after' | 'send'>;
+  readonly #editCountOf: (author: Replica) => number;
+  readonly #offersByAuthor = new Map<ReplicaKey, Offer[]>();
+  #cancelTimer: Cancel | null = null;
 
   /** @param editCountOf how many of an author's edits this node has, or has no use for */
-  constructor(host: Requests['host'], editCountOf: (author: Replica) => number) {
-    this.host = host;
-    this.editCountOf = editCountOf;
+  constructor(
+    host: Pick<Host<BoardMessage>, 'monotonic' | 'after' | 'send'>,
+    editCountOf: (author: Replica) => number,
+  ) {
+    this.#host = host;
+    this.#editCountOf = editCountOf;
   }
 
   stop(): void {
-    this.cancelTimer?.();
+    this.#cancelTimer?.();
   }
 
   receiveOffer(from: NodeId, counts: readonly OfferedCount[]): void {
-    const openCount = [...this.offersByAuthor.values()].flat().filter((offer) => offer.from === from).length;
-    for (const count of counts.filter(this.isLacking).slice(0, MAX_OFFERS_PER_NEIGHBOUR - openCount)) {
+    const openCount = [...this.#offersByAuthor.values()].flat().filter((offer) => offer.from === from).length;
+    for (const count of counts.filter(this.#isLacking).slice(0, MAX_OFFERS_PER_NEIGHBOUR - openCount)) {
       const key = replicaKeyOf({ node: count[0], incarnation: count[1] });
-      const offers = this.offersByAuthor.get(key) ?? [];
+      const offers = this.#offersByAuthor.get(key) ?? [];
       if (offers.every((offer) => offer.from !== from))
-        this.offersByAuthor.set(key, [...offers, { from, count, wantedAt: null }]);
+        this.#offersByAuthor.set(key, [...offers, { from, count, wantedAt: null }]);
     }
-    this.review();
+    this.#review();
   }
 
-  private readonly isLacking = ([node, incarnation, count]: OfferedCount): boolean =>
-    count > this.editCountOf({ node, incarnation });
+  readonly #isLacking = ([node, incarnation, count]: OfferedCount): boolean =>
+    count > this.#editCountOf({ node, incarnation });
 
   /** Forgets the offers that have been met or broken, and takes up the next ones. */
-  private review(): void {
-    const now = this.host.monotonic();
-    const isOpen = ({ count, wantedAt }: Offer) => this.isLacking(count) && now - (wantedAt ?? now) < WANT_TIMEOUT_MS;
+  #review(): void {
+    const now = this.#host.monotonic();
+    const isOpen = ({ count, wantedAt }: Offer) => this.#isLacking(count) && now - (wantedAt ?? now) < WANT_TIMEOUT_MS;
     const wantedByNeighbour = new Map<NodeId, OfferedCount[]>();
-    for (const [key, offers] of this.offersByAuthor) {
+    for (const [key, offers] of this.#offersByAuthor) {
       const open = offers.filter(isOpen);
       const [first] = open;
-      if (first === undefined) this.offersByAuthor.delete(key);
-      else this.offersByAuthor.set(key, open);
+      if (first === undefined) this.#offersByAuthor.delete(key);
+      else this.#offersByAuthor.set(key, open);
       if (first?.wantedAt !== null) continue;
       const wanted = wantedByNeighbour.get(first.from) ?? [];
       if (wanted.length === MAX_BATCH_ITEMS) continue;
       first.wantedAt = now;
       wantedByNeighbour.set(first.from, [...wanted, first.count]);
     }
-    for (const [neighbour, counts] of wantedByNeighbour) this.host.send(neighbour, { type: 'want', counts });
-    if (this.offersByAuthor.size === 0) return;
-    this.cancelTimer ??= this.host.after(WANT_TIMEOUT_MS / 2, () => {
-      this.cancelTimer = null;
-      this.review();
+    for (const [neighbour, counts] of wantedByNeighbour) this.#host.send(neighbour, { type: 'want', counts });
+    if (this.#offersByAuthor.size === 0) return;
+    this.#cancelTimer ??= this.#host.after(WANT_TIMEOUT_MS / 2, () => {
+      this.#cancelTimer = null;
+      this.#review();
     });
   }
 }

@@ -58,9 +58,9 @@ export class SeenReports {
   /** How far the node's wall clock was behind the trace's shared clock, at its first report. */
   readonly clockBehindMs: Milliseconds;
   /** In the order in which the node made them. */
-  private readonly reports: SeenReport[] = [];
-  private readonly editTimes = new Map<EditInEdition, Milliseconds>();
-  private bytes = 0;
+  readonly #reports: SeenReport[] = [];
+  readonly #editTimes = new Map<EditInEdition, Milliseconds>();
+  #bytes = 0;
 
   constructor(clockBehindMs: Milliseconds) {
     this.clockBehindMs = clockBehindMs;
@@ -73,57 +73,57 @@ export class SeenReports {
       const { seen, isPartial, forkCount } = annotation;
       // A liar's partial reports could add up to any number of authors.
       const isAddedUp = isPartial && (previous?.authors.length ?? 0) + seen.size <= 2 * MAX_REPLICAS;
-      return this.addReport(
+      return this.#addReport(
         { at, edition, forkCount },
         isAddedUp ? new Map([...versionVectorOf(previous), ...seen]) : seen,
       );
     }
     const { edit } = annotation;
     const ownEdit = `${edition} ${editIdOf(edit)}` as const;
-    this.editTimes.set(ownEdit, at);
+    this.#editTimes.set(ownEdit, at);
     // A node reports its own edit at once, but which edits it has only a moment later.
     const seen = versionVectorOf(previous).set(replicaKeyOf(edit.author), edit.number);
-    this.addReport({ at, edition, forkCount: previous?.forkCount ?? 0, ownEdit }, seen);
+    this.#addReport({ at, edition, forkCount: previous?.forkCount ?? 0, ownEdit }, seen);
   }
 
   /** Call it when the node has been removed. */
   shrink(): void {
-    this.forgetBeyond(MAX_REPORT_BYTES.removed);
+    this.#forgetBeyond(MAX_REPORT_BYTES.removed);
   }
 
   reportAt(edition: number, time: Milliseconds): SeenReport | undefined {
-    return this.reports.findLast((report) => report.edition === edition && report.at <= time);
+    return this.#reports.findLast((report) => report.edition === edition && report.at <= time);
   }
 
   firstReport(edition: number): SeenReport | undefined {
-    return this.reports.find((report) => report.edition === edition);
+    return this.#reports.find((report) => report.edition === edition);
   }
 
   editionAt(time: Milliseconds): number | undefined {
-    return this.reports.findLast(({ at }) => at <= time)?.edition;
+    return this.#reports.findLast(({ at }) => at <= time)?.edition;
   }
 
   timeOf(edition: number, edit: EditId): Milliseconds | undefined {
-    return this.editTimes.get(`${edition} ${edit}`);
+    return this.#editTimes.get(`${edition} ${edit}`);
   }
 
-  private addReport(fields: Omit<SeenReport, 'authors' | 'counts' | 'bytes'>, seen: VersionVector): void {
-    const [authors, previous] = [[...seen.keys()], this.reports.at(-1)?.authors];
+  #addReport(fields: Omit<SeenReport, 'authors' | 'counts' | 'bytes'>, seen: VersionVector): void {
+    const [authors, previous] = [[...seen.keys()], this.#reports.at(-1)?.authors];
     const areSame = previous?.length === authors.length && authors.every((key, index) => key === previous[index]);
     const bytes = REPORT_BYTES.base + seen.size * (REPORT_BYTES.perCount + (areSame ? 0 : REPORT_BYTES.perAuthor));
-    this.reports.push({ ...fields, authors: areSame ? previous : authors, counts: [...seen.values()], bytes });
-    this.bytes += bytes;
-    this.forgetBeyond(MAX_REPORT_BYTES.member);
+    this.#reports.push({ ...fields, authors: areSame ? previous : authors, counts: [...seen.values()], bytes });
+    this.#bytes += bytes;
+    this.#forgetBeyond(MAX_REPORT_BYTES.member);
   }
 
-  private forgetBeyond(maxBytes: number): void {
-    if (this.bytes <= maxBytes) return;
+  #forgetBeyond(maxBytes: number): void {
+    if (this.#bytes <= maxBytes) return;
     let forgottenCount = 0;
-    while (this.bytes > maxBytes) {
-      const { bytes, ownEdit } = this.reports[forgottenCount++]!;
-      this.bytes -= bytes;
-      if (ownEdit !== undefined) this.editTimes.delete(ownEdit);
+    while (this.#bytes > maxBytes) {
+      const { bytes, ownEdit } = this.#reports[forgottenCount++]!;
+      this.#bytes -= bytes;
+      if (ownEdit !== undefined) this.#editTimes.delete(ownEdit);
     }
-    this.reports.splice(0, forgottenCount);
+    this.#reports.splice(0, forgottenCount);
   }
 }

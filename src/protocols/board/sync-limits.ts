@@ -45,46 +45,46 @@ interface Quota {
  * from the neighbour's quota of bytes, which grows with what this node receives and pushes anyway.
  */
 export class SyncLimits {
-  private readonly host: Pick<Host<never>, 'monotonic'>;
-  private readonly boardBytes: () => number;
-  private readonly repairs: RepairBudget<EditBatch>;
-  private readonly prompts: Allowance;
-  private readonly quotas = new Map<NodeId, Quota>();
+  readonly #host: Pick<Host<never>, 'monotonic'>;
+  readonly #boardBytes: () => number;
+  readonly #repairs: RepairBudget<EditBatch>;
+  readonly #prompts: Allowance;
+  readonly #quotas = new Map<NodeId, Quota>();
   /** What each quota has earned so far. It's credited when a quota is used, so an edit needn't visit all of them. */
-  private earnedBytes = 0;
+  #earnedBytes = 0;
 
   constructor(host: Pick<Host<never>, 'monotonic'>, boardBytes: () => number) {
-    this.host = host;
-    this.boardBytes = boardBytes;
-    this.repairs = new RepairBudget<EditBatch>(host, bytesOf);
-    this.prompts = new Allowance(host);
+    this.#host = host;
+    this.#boardBytes = boardBytes;
+    this.#repairs = new RepairBudget<EditBatch>(host, bytesOf);
+    this.#prompts = new Allowance(host);
   }
 
   neighbourUp(neighbour: NodeId): void {
-    this.quotaOf(neighbour);
+    this.#quotaOf(neighbour);
   }
 
   /** Call it for each batch that this node has signed or accepted. */
   noteNew(batch: EditBatch): void {
-    this.earnedBytes += bytesOf(batch) * (1 + SPARE_COPIES / Math.max(1, this.quotas.size));
+    this.#earnedBytes += bytesOf(batch) * (1 + SPARE_COPIES / Math.max(1, this.#quotas.size));
   }
 
   /** A push is never held back. It earns all other neighbours a copy, so the hub of a star has plenty for a lossy link. */
   notePushed(neighbour: NodeId, batches: readonly EditBatch[]): void {
     const bytes = bytesOfAll(batches);
-    this.spend(neighbour, bytes);
-    this.quotaOf(neighbour).creditedBytes += bytes;
-    this.earnedBytes += bytes;
+    this.#spend(neighbour, bytes);
+    this.#quotaOf(neighbour).creditedBytes += bytes;
+    this.#earnedBytes += bytes;
   }
 
   /** The reply to a neighbour whose digest lacks these batches. */
   repairsFor(neighbour: NodeId, missing: readonly EditBatch[]): BoardMessageOf<'repair'>[] {
     // A node only loses batches in a crash, which closes its links. So this digest is out of date, or a lie.
-    if (missing.some((batch) => this.repairs.hasConfirmed(neighbour, batch))) return [];
+    if (missing.some((batch) => this.#repairs.hasConfirmed(neighbour, batch))) return [];
     const candidates = splitIntoMessages(missing.slice(0, MAX_REPAIR_MESSAGES * MAX_BATCH_ITEMS), encodedBytes);
     const wanted = candidates.slice(0, MAX_REPAIR_MESSAGES).flat();
-    const granted = this.repairs.grant(neighbour, wanted, this.bytesLeftFor(neighbour));
-    if (granted.length > 0) this.spend(neighbour, HEADER_BYTES + bytesOfAll(granted));
+    const granted = this.#repairs.grant(neighbour, wanted, this.#bytesLeftFor(neighbour));
+    if (granted.length > 0) this.#spend(neighbour, HEADER_BYTES + bytesOfAll(granted));
     return splitIntoMessages(granted, encodedBytes).map((batches, i, parts) => ({
       type: 'repair',
       batches,
@@ -95,62 +95,62 @@ export class SyncLimits {
   /** Whether this neighbour may prompt one more digest, or something of that size. If so, it's counted. */
   takePrompt(neighbour: NodeId, bytes = DIGEST_BYTES): boolean {
     const costBytes = Math.max(DIGEST_BYTES, bytes);
-    const isAllowed = this.bytesLeftFor(neighbour) > 0 && this.prompts.take(neighbour, costBytes / DIGEST_BYTES);
-    if (isAllowed) this.spend(neighbour, costBytes);
+    const isAllowed = this.#bytesLeftFor(neighbour) > 0 && this.#prompts.take(neighbour, costBytes / DIGEST_BYTES);
+    if (isAllowed) this.#spend(neighbour, costBytes);
     return isAllowed;
   }
 
   /** The neighbour lacks nothing, so the last repair has arrived. */
   noteAgreement(neighbour: NodeId): void {
-    this.repairs.grant(neighbour, []);
+    this.#repairs.grant(neighbour, []);
   }
 
   noteOwnSync(partner: NodeId): void {
-    this.refundPrompts(partner, PROMPTS_PER_SYNC);
+    this.#refundPrompts(partner, PROMPTS_PER_SYNC);
   }
 
   /** New batches pay for the digests that fetch them, so a large board arrives without a pause. */
   noteRepaired(neighbour: NodeId, batches: readonly EditBatch[]): void {
-    this.refundPrompts(neighbour, bytesOfAll(batches) / DIGEST_BYTES);
+    this.#refundPrompts(neighbour, bytesOfAll(batches) / DIGEST_BYTES);
   }
 
   forget(neighbour: NodeId): void {
-    this.repairs.forget(neighbour);
-    this.prompts.forget(neighbour);
-    this.quotas.delete(neighbour);
+    this.#repairs.forget(neighbour);
+    this.#prompts.forget(neighbour);
+    this.#quotas.delete(neighbour);
   }
 
-  private refundPrompts(neighbour: NodeId, count: number): void {
-    this.prompts.charge(neighbour, -count);
-    this.spend(neighbour, -count * DIGEST_BYTES);
+  #refundPrompts(neighbour: NodeId, count: number): void {
+    this.#prompts.charge(neighbour, -count);
+    this.#spend(neighbour, -count * DIGEST_BYTES);
   }
 
-  private spend(neighbour: NodeId, bytes: number): void {
-    const payableBytes = Math.min(bytes, this.bytesLeftFor(neighbour) + MAX_DEBT_BYTES);
-    this.quotaOf(neighbour).bytes.spend(payableBytes);
+  #spend(neighbour: NodeId, bytes: number): void {
+    const payableBytes = Math.min(bytes, this.#bytesLeftFor(neighbour) + MAX_DEBT_BYTES);
+    this.#quotaOf(neighbour).bytes.spend(payableBytes);
   }
 
   /** A debt is negative. */
-  private bytesLeftFor(neighbour: NodeId): number {
-    const quota = this.quotaOf(neighbour);
-    quota.bytes.rate = this.quotaRate();
-    quota.bytes.spend(quota.creditedBytes - this.earnedBytes);
-    quota.creditedBytes = this.earnedBytes;
-    return quota.bytes.refill(this.host.monotonic());
+  #bytesLeftFor(neighbour: NodeId): number {
+    const quota = this.#quotaOf(neighbour);
+    quota.bytes.rate = this.#quotaRate();
+    quota.bytes.spend(quota.creditedBytes - this.#earnedBytes);
+    quota.creditedBytes = this.#earnedBytes;
+    return quota.bytes.refill(this.#host.monotonic());
   }
 
-  private quotaOf(neighbour: NodeId): Quota {
-    const quota = this.quotas.get(neighbour) ?? {
-      bytes: new TokenBucket(this.quotaRate(), this.host.monotonic()),
-      creditedBytes: this.earnedBytes,
+  #quotaOf(neighbour: NodeId): Quota {
+    const quota = this.#quotas.get(neighbour) ?? {
+      bytes: new TokenBucket(this.#quotaRate(), this.#host.monotonic()),
+      creditedBytes: this.#earnedBytes,
     };
-    this.quotas.set(neighbour, quota);
+    this.#quotas.set(neighbour, quota);
     return quota;
   }
 
-  private quotaRate(): Rate {
+  #quotaRate(): Rate {
     return {
-      burst: IDLE_DIGESTS.burst * DIGEST_BYTES + MAX_SAVED_BOARDS * this.boardBytes(),
+      burst: IDLE_DIGESTS.burst * DIGEST_BYTES + MAX_SAVED_BOARDS * this.#boardBytes(),
       perSecond: IDLE_DIGESTS.perSecond * DIGEST_BYTES,
     };
   }

@@ -39,17 +39,17 @@ export class WatchedLog {
   shownEdits: Edit[] = [];
   /** How many entries its edits' version vectors have. They take most of the log's memory. */
   vectorEntryCount = 0;
-  private readonly shownCounts = new Map<ReplicaKey, number>();
-  private readonly witnessedCounts = new Map<ReplicaKey, number>();
-  private readonly usageByNode = new Map<NodeId, Usage>();
-  private bytes = 0;
+  readonly #shownCounts = new Map<ReplicaKey, number>();
+  readonly #witnessedCounts = new Map<ReplicaKey, number>();
+  readonly #usageByNode = new Map<NodeId, Usage>();
+  #bytes = 0;
 
   shownCountOf(author: ReplicaKey): number {
-    return this.shownCounts.get(author) ?? 0;
+    return this.#shownCounts.get(author) ?? 0;
   }
 
   get witnessed(): VersionVector {
-    return this.witnessedCounts;
+    return this.#witnessedCounts;
   }
 
   /** All that the log has. Given to `add`, it makes the same log again. */
@@ -62,7 +62,7 @@ export class WatchedLog {
    * from another, so that it can't fill the log with edits that the class lacks.
    */
   wants(author: NodeId, sender: NodeId | null): boolean {
-    return this.bytes < MAX_BOARD_BYTES && (author !== sender || this.isWithinLimits(author));
+    return this.#bytes < MAX_BOARD_BYTES && (author !== sender || this.#isWithinLimits(author));
   }
 
   /**
@@ -80,7 +80,7 @@ export class WatchedLog {
     for (const received of batches) {
       if (!this.signed.isNew(received) || !this.wants(received.node, sender)) continue;
       const batch = copyOf(received);
-      const refusal = this.append(batch, isSigned);
+      const refusal = this.#append(batch, isSigned);
       if (refusal === 'unreadable' || refusal === 'forged') return { news, isValid: false };
       if (refusal === null) news.batches.push(batch);
     }
@@ -91,16 +91,16 @@ export class WatchedLog {
   noteWitness(witness: NodeId, { chains, batches }: ObserverSync): void {
     for (const chainEnd of [...chainEndsOf({ chains }), ...batches.map((batch) => ({ ...batch, count: batch.last }))]) {
       const key = replicaKeyOf(chainEnd);
-      if (chainEnd.node === witness || chainEnd.count <= (this.witnessedCounts.get(key) ?? 0)) continue;
+      if (chainEnd.node === witness || chainEnd.count <= (this.#witnessedCounts.get(key) ?? 0)) continue;
       const ownCopy = this.signed.batches.find(chainEnd, chainEnd.count);
-      if (ownCopy && isSameBytes(ownCopy.hash, chainEnd.hash)) this.witnessedCounts.set(key, ownCopy.last);
+      if (ownCopy && isSameBytes(ownCopy.hash, chainEnd.hash)) this.#witnessedCounts.set(key, ownCopy.last);
     }
   }
 
   /** Makes `signed` the very log of a node, which has none of the edits of authors that have forked. */
   dropForked(): void {
     const { forks, edits, batches } = this.signed;
-    if ([...forks.keys()].some((key) => edits.seen.has(key))) this.rebuildFrom(batches.all);
+    if ([...forks.keys()].some((key) => edits.seen.has(key))) this.#rebuildFrom(batches.all);
   }
 
   /** Drops the edits that only this author has shown, and that nobody has built on. */
@@ -112,47 +112,47 @@ export class WatchedLog {
     const ofOthers = [...edits.seen].filter(([key]) => parseReplicaKey(key).node !== author);
     const needed = edits.causalPastOf([...this.witnessed, ...ofOthers]);
     const kept = all.filter((batch) => batch.first <= (needed.get(replicaKeyOf(batch)) ?? 0));
-    if (kept.length < all.length) this.rebuildFrom(kept);
+    if (kept.length < all.length) this.#rebuildFrom(kept);
   }
 
-  private append(batch: EditBatch, isSigned: IsSigned) {
+  #append(batch: EditBatch, isSigned: IsSigned) {
     const edits = decodeEditsOf(batch);
     if (edits === null) return 'unreadable';
     const refusal = this.signed.append(batch, edits, isSigned);
     if (refusal !== null) return refusal;
     for (const [index, { edit }] of this.signed.edits.records.slice(-edits.length).entries())
-      this.account(edit, batch.edits[index]!.length);
+      this.#account(edit, batch.edits[index]!.length);
     return null;
   }
 
-  private account(edit: Edit, bytes: number): void {
+  #account(edit: Edit, bytes: number): void {
     const { author, action, seen } = edit;
-    const usage = this.usageByNode.get(author.node) ?? { edits: 0, letters: 0, bytes: 0, fields: new Set<string>() };
-    this.usageByNode.set(author.node, usage);
+    const usage = this.#usageByNode.get(author.node) ?? { edits: 0, letters: 0, bytes: 0, fields: new Set<string>() };
+    this.#usageByNode.set(author.node, usage);
     usage.edits += 1;
     usage.letters += action.do === 'type' ? action.text.length : 0;
     usage.bytes += bytes;
-    this.bytes += bytes;
+    this.#bytes += bytes;
     this.vectorEntryCount += seen.size;
     if (usage.fields.size < OBSERVED_NODE_LIMITS.fields) usage.fields.add(fieldIdOf(action));
-    if (!usage.fields.has(fieldIdOf(action)) || !this.isWithinLimits(author.node)) return;
+    if (!usage.fields.has(fieldIdOf(action)) || !this.#isWithinLimits(author.node)) return;
     this.shownEdits.push(edit);
-    this.shownCounts.set(replicaKeyOf(author), this.shownCountOf(replicaKeyOf(author)) + 1);
+    this.#shownCounts.set(replicaKeyOf(author), this.shownCountOf(replicaKeyOf(author)) + 1);
   }
 
-  private isWithinLimits(node: NodeId): boolean {
-    const usage = this.usageByNode.get(node);
+  #isWithinLimits(node: NodeId): boolean {
+    const usage = this.#usageByNode.get(node);
     return (['edits', 'letters', 'bytes'] as const).every((what) => (usage?.[what] ?? 0) <= OBSERVED_NODE_LIMITS[what]);
   }
 
   /** The new log refuses the batches of authors that have forked. */
-  private rebuildFrom(batches: readonly EditBatch[]): void {
+  #rebuildFrom(batches: readonly EditBatch[]): void {
     this.signed = new SignedLog(this.signed.forks);
     this.shownEdits = [];
-    this.shownCounts.clear();
-    this.usageByNode.clear();
-    this.bytes = 0;
+    this.#shownCounts.clear();
+    this.#usageByNode.clear();
+    this.#bytes = 0;
     this.vectorEntryCount = 0;
-    for (const batch of batches) this.append(batch, ALREADY_VERIFIED);
+    for (const batch of batches) this.#append(batch, ALREADY_VERIFIED);
   }
 }

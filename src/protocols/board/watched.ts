@@ -24,8 +24,8 @@ const MIN_GROUP_FOR_TWO_WORDS = 3;
 export class WatchedBoards {
   /** The CRDTs that students have written and offered to the teacher. */
   readonly offers = new CrdtOffers();
-  private readonly boardsByEdition = new Map<number, WatchedBoard>();
-  private readonly reportsByNode = new Map<NodeId, SeenReports>();
+  readonly #boardsByEdition = new Map<number, WatchedBoard>();
+  readonly #reportsByNode = new Map<NodeId, SeenReports>();
 
   /** Each node's annotations must come in the order in which it recorded them. */
   add(event: Annotation): void {
@@ -33,28 +33,29 @@ export class WatchedBoards {
     const annotation = readBoardAnnotation(event);
     if (annotation === null) return;
     const { node, at, wallClockMs } = event;
-    const reports = this.reportsByNode.get(node) ?? new SeenReports(at - wallClockMs);
+    const reports = this.#reportsByNode.get(node) ?? new SeenReports(at - wallClockMs);
     reports.add(at, annotation);
     // The node that has been silent for longest comes first, and makes room.
-    this.reportsByNode.delete(node);
-    this.reportsByNode.set(node, reports);
-    if (this.reportsByNode.size > MAX_TRACKED_NODES) this.reportsByNode.delete(this.reportsByNode.keys().next().value!);
+    this.#reportsByNode.delete(node);
+    this.#reportsByNode.set(node, reports);
+    if (this.#reportsByNode.size > MAX_TRACKED_NODES)
+      this.#reportsByNode.delete(this.#reportsByNode.keys().next().value!);
   }
 
   /** Frees what only this node has made the observer keep. */
   forget(node: NodeId): void {
-    this.reportsByNode.get(node)?.shrink();
+    this.#reportsByNode.get(node)?.shrink();
     this.offers.forget(node);
     for (const { log } of this.editions) log.dropUnwitnessed(node);
   }
 
   get editions(): readonly WatchedBoard[] {
-    return [...this.boardsByEdition.values()];
+    return [...this.#boardsByEdition.values()];
   }
 
   edition(number: number): WatchedBoard {
-    const board = this.boardsByEdition.get(number) ?? new WatchedBoard(number, this.reportsByNode);
-    this.boardsByEdition.set(number, board);
+    const board = this.#boardsByEdition.get(number) ?? new WatchedBoard(number, this.#reportsByNode);
+    this.#boardsByEdition.set(number, board);
     return board;
   }
 
@@ -64,7 +65,7 @@ export class WatchedBoards {
    */
   editionAt(time: Milliseconds): number | null {
     const votes = new Map<number, number>();
-    for (const reports of this.reportsByNode.values()) {
+    for (const reports of this.#reportsByNode.values()) {
       const edition = reports.editionAt(time);
       if (edition !== undefined) votes.set(edition, (votes.get(edition) ?? 0) + 1);
     }
@@ -78,11 +79,11 @@ export class WatchedBoard {
   readonly log = new WatchedLog();
   /** The nodes that have answered this observer's digest. */
   readonly syncedNodes = new Set<NodeId>();
-  private readonly reportsByNode: ReadonlyMap<NodeId, SeenReports>;
+  readonly #reportsByNode: ReadonlyMap<NodeId, SeenReports>;
 
   constructor(edition: number, reportsByNode: ReadonlyMap<NodeId, SeenReports>) {
     this.edition = edition;
-    this.reportsByNode = reportsByNode;
+    this.#reportsByNode = reportsByNode;
   }
 
   /** In causal order. It's the same growing array each time, until an author's edits are dropped. */
@@ -92,7 +93,7 @@ export class WatchedBoard {
 
   /** Whether this node has said that it has this board. */
   hasHeardFrom(node: NodeId): boolean {
-    return this.reportOf(node, Infinity) !== undefined;
+    return this.#reportOf(node, Infinity) !== undefined;
   }
 
   /**
@@ -100,19 +101,19 @@ export class WatchedBoard {
    * estimated from the author's wall clock, which may be wrong.
    */
   madeAt(edit: Edit): Milliseconds {
-    const reports = this.reportsByNode.get(edit.author.node);
+    const reports = this.#reportsByNode.get(edit.author.node);
     const estimate = edit.wallClockMs + (reports?.clockBehindMs ?? 0);
     return reports?.timeOf(this.edition, editIdOf(edit)) ?? (Number.isFinite(estimate) ? estimate : 0);
   }
 
   /** What this node had said by then that it has. */
   claimOf(node: NodeId, time: Milliseconds = Infinity): VersionVector {
-    return versionVectorOf(this.reportOf(node, time));
+    return versionVectorOf(this.#reportOf(node, time));
   }
 
   /** The edits in the log that this group had by then, with all that they depend on. */
   seenBy(nodes: readonly NodeId[], time: Milliseconds): VersionVector {
-    const reports = nodes.flatMap((node) => this.reportOf(node, time) ?? []);
+    const reports = nodes.flatMap((node) => this.#reportOf(node, time) ?? []);
     if (reports.length >= MIN_GROUP_FOR_TWO_WORDS) return this.log.signed.edits.causalPastOf(seenByTwo(reports));
     const seen = new Map<ReplicaKey, number>();
     for (const report of reports) mergeSeen(seen, versionVectorOf(report));
@@ -125,46 +126,46 @@ export class WatchedBoard {
    */
   dueAt(nodes: readonly NodeId[], time: Milliseconds): VersionVector {
     const reports = nodes.flatMap(
-      (node) => this.reportOf(node, time) ?? this.reportsByNode.get(node)?.firstReport(this.edition) ?? [],
+      (node) => this.#reportOf(node, time) ?? this.#reportsByNode.get(node)?.firstReport(this.edition) ?? [],
     );
-    return this.withoutForked(seenByTwo(reports));
+    return this.#withoutForked(seenByTwo(reports));
   }
 
   /** How many edits two of these nodes have had for a while, but that `edits` lacks. */
   missingEditCount(nodes: readonly NodeId[], time: Milliseconds): number {
-    const reports = nodes.flatMap((node) => this.reportOf(node, time - FETCHED_WITHIN_MS) ?? []);
-    const seen = [...this.withoutForked(seenByTwo(reports))];
+    const reports = nodes.flatMap((node) => this.#reportOf(node, time - FETCHED_WITHIN_MS) ?? []);
+    const seen = [...this.#withoutForked(seenByTwo(reports))];
     return seen.reduce((sum, [key, count]) => sum + Math.max(0, count - this.log.shownCountOf(key)), 0);
   }
 
   /** Whether this node claims edits that the log lacks, and would take from it. */
   isAhead(node: NodeId): boolean {
-    return this.claimsBeyond(node, this.log.signed.edits.seen).some((author) => this.log.wants(author, node));
+    return this.#claimsBeyond(node, this.log.signed.edits.seen).some((author) => this.log.wants(author, node));
   }
 
   /** Whether this node is ahead, could witness another's edit, or knows of other forks than the log. */
   isWorthAsking(node: NodeId): boolean {
     const { signed, witnessed } = this.log;
-    const forkCount = this.reportOf(node, Infinity)?.forkCount ?? signed.forks.size;
+    const forkCount = this.#reportOf(node, Infinity)?.forkCount ?? signed.forks.size;
     const couldWitness = (author: NodeId) => author !== node && this.log.wants(author, node);
     return (
-      forkCount !== signed.forks.size || this.isAhead(node) || this.claimsBeyond(node, witnessed).some(couldWitness)
+      forkCount !== signed.forks.size || this.isAhead(node) || this.#claimsBeyond(node, witnessed).some(couldWitness)
     );
   }
 
   /** The authors of whom this node claims more edits than `seen` has. */
-  private claimsBeyond(node: NodeId, seen: VersionVector): NodeId[] {
-    const { authors = [], counts = [] } = this.reportOf(node, Infinity) ?? {};
+  #claimsBeyond(node: NodeId, seen: VersionVector): NodeId[] {
+    const { authors = [], counts = [] } = this.#reportOf(node, Infinity) ?? {};
     return authors
       .filter((key, index) => counts[index]! > (seen.get(key) ?? 0))
       .map((key) => parseReplicaKey(key).node);
   }
 
-  private reportOf(node: NodeId, time: Milliseconds): SeenReport | undefined {
-    return this.reportsByNode.get(node)?.reportAt(this.edition, time);
+  #reportOf(node: NodeId, time: Milliseconds): SeenReport | undefined {
+    return this.#reportsByNode.get(node)?.reportAt(this.edition, time);
   }
 
-  private withoutForked(seen: VersionVector): VersionVector {
+  #withoutForked(seen: VersionVector): VersionVector {
     return new Map([...seen].filter(([key]) => !this.log.signed.forks.has(key)));
   }
 }

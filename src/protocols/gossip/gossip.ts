@@ -47,149 +47,149 @@ export type GossipOptions = Pick<ProtocolOptions, 'antiEntropy' | 'causal'>;
 export const PUSH_GAP_MS: Milliseconds = 10;
 
 export class Gossip implements Protocol<GossipMessage> {
-  private readonly host: Host<GossipMessage>;
-  private readonly store: BroadcastStore;
-  private readonly tree: Plumtree;
-  private readonly antiEntropy: AntiEntropy;
-  private readonly signatures: Signatures;
-  private readonly graftReplies: RepairBudget<Broadcast>;
+  readonly host: Host<GossipMessage>;
+  readonly store: BroadcastStore;
+  readonly #tree: Plumtree;
+  readonly #antiEntropy: AntiEntropy;
+  readonly #signatures: Signatures;
+  readonly #graftReplies: RepairBudget<Broadcast>;
   /** Null while causal delivery is off. */
-  private holdBack: HoldBackQueue | null = null;
-  private options: GossipOptions = DEFAULT_OPTIONS;
-  private readonly listeners = new Set<(delivery: Delivery) => void>();
+  #holdBack: HoldBackQueue | null = null;
+  #options: GossipOptions = DEFAULT_OPTIONS;
+  readonly #listeners = new Set<(delivery: Delivery) => void>();
   /** The pushes that wait for `PUSH_GAP_MS` to pass. */
-  private pushQueue: QueuedPush[] = [];
-  private lastPushAt: Milliseconds = -Infinity;
-  private cancelPushTimer: Cancel | null = null;
-  private isRunning = false;
-  private broadcastCount = 0;
+  #pushQueue: QueuedPush[] = [];
+  #lastPushAt: Milliseconds = -Infinity;
+  #cancelPushTimer: Cancel | null = null;
+  #isRunning = false;
+  #broadcastCount = 0;
 
   constructor(host: Host<GossipMessage>) {
     const store = new BroadcastStore(host.self, host.incarnation, () => host.neighbours());
     this.host = host;
     this.store = store;
-    this.signatures = new Signatures(host, store);
-    this.graftReplies = new RepairBudget(host, ({ bytes }) => bytes);
-    this.antiEntropy = new AntiEntropy(host, store, this.signatures, ({ origin, incarnation, count }) => {
+    this.#signatures = new Signatures(host, store);
+    this.#graftReplies = new RepairBudget(host, ({ bytes }) => bytes);
+    this.#antiEntropy = new AntiEntropy(host, store, this.#signatures, ({ origin, incarnation, count }) => {
       host.record('missed', { from: origin, incarnation, count });
-      this.holdBack?.deliverReady();
+      this.#holdBack?.deliverReady();
     });
-    this.tree = new Plumtree({
+    this.#tree = new Plumtree({
       host,
       store,
-      hasAntiEntropy: () => this.antiEntropy.isRunning,
-      push: (broadcast, to, announcedRecipients) => this.push(broadcast, to, announcedRecipients),
+      hasAntiEntropy: () => this.#antiEntropy.isRunning,
+      push: (broadcast, to, announcedRecipients) => this.#push(broadcast, to, announcedRecipients),
     });
   }
 
   start(): void {
-    this.isRunning = true;
-    this.setOptions(this.options);
+    this.#isRunning = true;
+    this.setOptions(this.#options);
   }
 
   /** Applies the teacher's options. Changing them at any time loses and duplicates nothing. */
   setOptions(options: GossipOptions): void {
-    this.options = options;
-    if (!this.isRunning) return;
+    this.#options = options;
+    if (!this.#isRunning) return;
     const { antiEntropy, causal } = options;
-    if (antiEntropy && !this.antiEntropy.isRunning) this.antiEntropy.start();
-    if (!antiEntropy) this.antiEntropy.stop();
+    if (antiEntropy && !this.#antiEntropy.isRunning) this.#antiEntropy.start();
+    if (!antiEntropy) this.#antiEntropy.stop();
     if (causal) {
-      this.holdBack ??= new HoldBackQueue(this.host, this.store, (...all) => this.deliver(...all));
+      this.#holdBack ??= new HoldBackQueue(this.host, this.store, (...all) => this.#deliver(...all));
       return;
     }
-    this.holdBack?.stop();
-    this.holdBack = null;
+    this.#holdBack?.stop();
+    this.#holdBack = null;
   }
 
   /** Broadcasts to every node, this one included. Throws if the payload isn't JSON, or is too large. */
   broadcast(payload: Json, stamp?: Json): { readonly id: string } {
     assertPayloadFits(payload);
     const { self: origin, incarnation } = this.host;
-    const sequence = ++this.broadcastCount;
-    const causes = this.holdBack === null ? [] : deliveredPrefixes(this.store);
+    const sequence = ++this.#broadcastCount;
+    const causes = this.#holdBack === null ? [] : deliveredPrefixes(this.store);
     const content = { origin, incarnation, sequence, payload: stableCopyOf(payload), causes, ...(stamp && { stamp }) };
     const signed = { ...content, proof: this.host.sign(signedTextOf(content)), hops: 0 };
     // The broadcast is this node's own, so it has no neighbour that pushed it (null), and no recipients yet ([]).
     const broadcast = this.store.add(signed, null)!;
-    this.tree.receiveNew(broadcast, 'origin', null, []);
-    this.antiEntropy.noteActivity();
-    this.deliverOrHold(broadcast, 'origin');
+    this.#tree.receiveNew(broadcast, 'origin', null, []);
+    this.#antiEntropy.noteActivity();
+    this.#deliverOrHold(broadcast, 'origin');
     return { id: broadcastIdOf(broadcast) };
   }
 
   receive(from: NodeId, message: GossipMessage): void {
     switch (message.type) {
       case 'tell': // Plumtree's GOSSIP: broadcasts, and `how` they were sent
-        this.acceptAll(from, message.how, message.broadcasts, message.isVouched);
+        this.#acceptAll(from, message.how, message.broadcasts, message.isVouched);
         return;
       case 'doubt':
-        this.signatures.doubters.add(from);
+        this.#signatures.doubters.add(from);
         return;
       case 'graft': {
-        const granted = this.graftReplies.grant(from, this.store.keptIn(message.ranges));
-        this.sendBroadcasts(
+        const granted = this.#graftReplies.grant(from, this.store.keptIn(message.ranges));
+        this.#sendBroadcasts(
           from,
           'graft',
           granted.map((broadcast) => ({ broadcast })),
         );
-        return this.tree.receive(from, message);
+        return this.#tree.receive(from, message);
       }
       case 'have': // Plumtree's IHAVE
       case 'prune':
-        return this.tree.receive(from, message);
+        return this.#tree.receive(from, message);
       case 'summary':
       case 'digest':
-        return this.antiEntropy.receiveComparison(from, message);
+        return this.#antiEntropy.receiveComparison(from, message);
       case 'want':
-        return this.antiEntropy.receiveWant(from, message.ranges);
+        return this.#antiEntropy.receiveWant(from, message.ranges);
       case 'repair': {
-        const newCount = this.acceptAll(from, 'repair', message.broadcasts, /* isVouched */ true);
-        return this.antiEntropy.receiveRepair(from, message, newCount);
+        const newCount = this.#acceptAll(from, 'repair', message.broadcasts, /* isVouched */ true);
+        return this.#antiEntropy.receiveRepair(from, message, newCount);
       }
     }
   }
 
   neighbourUp(id: NodeId): void {
-    this.tree.links.neighbourUp();
-    this.antiEntropy.neighbourUp(id);
+    this.#tree.links.neighbourUp();
+    this.#antiEntropy.neighbourUp(id);
   }
 
   neighbourDown(id: NodeId): void {
-    this.tree.neighbourDown(id);
-    this.antiEntropy.neighbourDown(id);
-    this.signatures.neighbourDown(id);
-    this.graftReplies.forget(id);
+    this.#tree.neighbourDown(id);
+    this.#antiEntropy.neighbourDown(id);
+    this.#signatures.neighbourDown(id);
+    this.#graftReplies.forget(id);
   }
 
   /** Frees what is kept of a node that the teacher has removed, and takes none of its broadcasts again. */
   forgetOrigin(origin: NodeId): void {
     this.store.forgetOrigin(origin);
-    this.tree.links.forget(origin);
-    this.holdBack?.forgetOrigin(origin);
+    this.#tree.links.forget(origin);
+    this.#holdBack?.forgetOrigin(origin);
   }
 
   resumed(): void {
-    this.antiEntropy.resumed();
+    this.#antiEntropy.resumed();
   }
 
   onDeliver(listener: (delivery: Delivery) => void): Cancel {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   /** The neighbours that get an origin's broadcasts from this node. */
   eagerPeers(origin: NodeId): readonly NodeId[] {
-    return this.tree.links.eagerPeers(origin);
+    return this.#tree.links.eagerPeers(origin);
   }
 
   /** How much this node keeps, for the simulator's checks of its limits. */
   inspect() {
-    return { ...this.store.size, held: this.holdBack?.size ?? 0 };
+    return { ...this.store.size, held: this.#holdBack?.size ?? 0 };
   }
 
   /** @returns how many of the broadcasts were new */
-  private acceptAll(
+  #acceptAll(
     from: NodeId,
     arrival: GossipMessageOf<'tell'>['how'] | 'repair',
     broadcasts: readonly WireBroadcast[],
@@ -198,21 +198,21 @@ export class Gossip implements Protocol<GossipMessage> {
     let newCount = 0;
     for (const wire of broadcasts) {
       if (this.store.hasSeen(wire)) {
-        if (arrival === 'eager') this.tree.receiveDuplicate(this.store.get(wire), wire, from);
+        if (arrival === 'eager') this.#tree.receiveDuplicate(this.store.get(wire), wire, from);
         continue;
       }
       const isAuthentic =
-        !this.store.isOwn(wire) && (from === wire.origin || this.signatures.checkRelayed(from, wire, isVouched));
-      if (isAuthentic && this.accept(from, arrival, wire)) newCount += 1;
+        !this.store.isOwn(wire) && (from === wire.origin || this.#signatures.checkRelayed(from, wire, isVouched));
+      if (isAuthentic && this.#accept(from, arrival, wire)) newCount += 1;
       // A liar's other signatures would each take time to check.
       if (!isAuthentic && isVouched) break;
     }
-    this.tree.flushPrunes();
-    if (newCount > 0) this.antiEntropy.noteActivity();
+    this.#tree.flushPrunes();
+    if (newCount > 0) this.#antiEntropy.noteActivity();
     return newCount;
   }
 
-  private accept(from: NodeId, arrival: ArrivalPath, wire: WireBroadcast): boolean {
+  #accept(from: NodeId, arrival: ArrivalPath, wire: WireBroadcast): boolean {
     // `sentTo` names the other recipients of this push. Only the tree needs it, so it isn't stored.
     const { sentTo, ...content } = wire;
     const copy = { ...content, hops: Math.min(wire.hops + 1, MAX_HOPS) };
@@ -220,59 +220,59 @@ export class Gossip implements Protocol<GossipMessage> {
     const isSignatureChecked = from !== wire.origin;
     const broadcast = this.store.add(copy, pushedBy, isSignatureChecked);
     if (broadcast === null) return false;
-    this.tree.receiveNew(broadcast, arrival, from, sentTo);
-    this.deliverOrHold(broadcast, arrival);
+    this.#tree.receiveNew(broadcast, arrival, from, sentTo);
+    this.#deliverOrHold(broadcast, arrival);
     return true;
   }
 
   /** Pushes at once, or in the next batch if the last push has only just left. */
-  private push(broadcast: Broadcast, to: readonly NodeId[], announcedRecipients: readonly NodeId[]): void {
+  #push(broadcast: Broadcast, to: readonly NodeId[], announcedRecipients: readonly NodeId[]): void {
     if (to.length === 0) return;
     const { bytes } = broadcast;
-    if (this.pushQueue.reduce((sum, queued) => sum + queued.broadcast.bytes, bytes) > MAX_BATCH_BYTES)
-      this.flushPushes();
-    this.pushQueue.push({ broadcast, announcedRecipients, to });
-    const waitMs = this.lastPushAt + PUSH_GAP_MS - this.host.monotonic();
-    if (waitMs <= 0) this.flushPushes();
-    else this.cancelPushTimer ??= this.host.after(waitMs, () => this.flushPushes());
+    if (this.#pushQueue.reduce((sum, queued) => sum + queued.broadcast.bytes, bytes) > MAX_BATCH_BYTES)
+      this.#flushPushes();
+    this.#pushQueue.push({ broadcast, announcedRecipients, to });
+    const waitMs = this.#lastPushAt + PUSH_GAP_MS - this.host.monotonic();
+    if (waitMs <= 0) this.#flushPushes();
+    else this.#cancelPushTimer ??= this.host.after(waitMs, () => this.#flushPushes());
   }
 
-  private flushPushes(): void {
-    const { pushQueue } = this;
-    this.pushQueue = [];
-    this.lastPushAt = this.host.monotonic();
-    this.cancelPushTimer?.();
-    this.cancelPushTimer = null;
+  #flushPushes(): void {
+    const pushQueue = this.#pushQueue;
+    this.#pushQueue = [];
+    this.#lastPushAt = this.host.monotonic();
+    this.#cancelPushTimer?.();
+    this.#cancelPushTimer = null;
     for (const id of new Set(pushQueue.flatMap(({ to }) => to)))
-      this.sendBroadcasts(
+      this.#sendBroadcasts(
         id,
         'eager',
         pushQueue.filter(({ to }) => to.includes(id)),
       );
   }
 
-  private sendBroadcasts(to: NodeId, how: GossipMessageOf<'tell'>['how'], pushes: readonly Push[]): void {
-    const isVouched = this.signatures.doubters.has(to);
-    const sendable = pushes.filter(({ broadcast }) => !isVouched || this.signatures.canVouchFor(broadcast));
+  #sendBroadcasts(to: NodeId, how: GossipMessageOf<'tell'>['how'], pushes: readonly Push[]): void {
+    const isVouched = this.#signatures.doubters.has(to);
+    const sendable = pushes.filter(({ broadcast }) => !isVouched || this.#signatures.canVouchFor(broadcast));
     for (const part of splitIntoMessages(sendable, ({ broadcast }) => broadcast.bytes)) {
       const broadcasts = part.map(({ broadcast, announcedRecipients }) => toWire(broadcast, announcedRecipients));
       this.host.send(to, { type: 'tell', how, broadcasts, ...(isVouched && { isVouched }) });
     }
   }
 
-  private deliverOrHold(broadcast: Broadcast, arrival: ArrivalPath): void {
-    if (this.holdBack === null) this.deliver(broadcast, arrival, { heldMs: 0, outOfOrder: false });
-    else this.holdBack.add(broadcast, arrival);
+  #deliverOrHold(broadcast: Broadcast, arrival: ArrivalPath): void {
+    if (this.#holdBack === null) this.#deliver(broadcast, arrival, { heldMs: 0, outOfOrder: false });
+    else this.#holdBack.add(broadcast, arrival);
   }
 
-  private deliver(broadcast: Broadcast, arrival: ArrivalPath, holdBackResult: HoldBackResult): void {
+  #deliver(broadcast: Broadcast, arrival: ArrivalPath, holdBackResult: HoldBackResult): void {
     const { origin: from, sequence, hops, payload, stamp } = broadcast;
     const id = broadcastIdOf(broadcast);
     const { heldMs, outOfOrder } = holdBackResult;
     this.store.source(broadcast)?.delivered.add(sequence);
     this.host.record('deliver', { id, from, hops, by: arrival, heldMs });
     if (outOfOrder) this.host.record('overdue', { id, from, heldMs });
-    for (const listener of this.listeners) listener({ id, from, payload, stamp, hops, arrival, ...holdBackResult });
+    for (const listener of this.#listeners) listener({ id, from, payload, stamp, hops, arrival, ...holdBackResult });
   }
 }
 

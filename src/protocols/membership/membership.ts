@@ -51,7 +51,7 @@ export const LINK_CLOSED = 'its link closed';
 export class Membership implements Protocol<MembershipMessage> {
   /** Called for each claim that this node is suspected or dead, once it has refuted it. */
   onAccused: (state: MemberState) => void = () => {};
-  private readonly host: Host<MembershipMessage>;
+  readonly host: Host<MembershipMessage>;
   /** Lifeguard's local health: the worse it is, the longer this node waits before it blames another. */
   readonly #health = new LocalHealth();
   readonly #ownStatus: OwnStatus;

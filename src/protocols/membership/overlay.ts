@@ -49,51 +49,54 @@ export class Overlay implements Protocol<never> {
   /** Whether this node only keeps a few neighbours, instead of a full mesh. */
   isPartial = false;
   raftMembers: () => readonly NodeId[] = () => [];
-  private readonly host: Host<never>;
-  private readonly links: LinkControl;
-  private readonly isDead: (id: NodeId) => boolean;
+  readonly #host: Host<never>;
+  readonly #links: LinkControl;
+  readonly #isDead: (id: NodeId) => boolean;
   protected readonly lingerMs = LINGER_MS;
-  private options: OverlayOptions = DEFAULT_OPTIONS;
+  #options: OverlayOptions = DEFAULT_OPTIONS;
   /** When the class was last too large for a full mesh. */
-  private lastLargeAt: Milliseconds = -Infinity;
+  #lastLargeAt: Milliseconds = -Infinity;
   /** The nodes that this one wants links to: since when, and when each link was last needed. */
-  private readonly wantedLinks = new Map<NodeId, { readonly since: Milliseconds; neededAt: Milliseconds }>();
+  readonly #wantedLinks = new Map<NodeId, { readonly since: Milliseconds; neededAt: Milliseconds }>();
 
   constructor(host: Host<never>, links: LinkControl, isDead: (id: NodeId) => boolean) {
-    this.host = host;
-    this.links = links;
-    this.isDead = isDead;
+    this.#host = host;
+    this.#links = links;
+    this.#isDead = isDead;
   }
 
   contacts(): readonly NodeId[] {
-    return this.links.contacts();
+    return this.#links.contacts();
   }
 
   start(): void {
-    this.review();
-    this.host.after(REVIEW_EVERY_MS, () => this.start());
+    this.#review();
+    this.#host.after(REVIEW_EVERY_MS, () => this.start());
   }
 
   receive(): void {}
 
   setOptions(options: OverlayOptions): void {
-    this.options = options;
-    this.lastLargeAt = -Infinity;
+    this.#options = options;
+    this.#lastLargeAt = -Infinity;
   }
 
-  private review(): void {
-    const { host, links, options, wantedLinks } = this;
+  #review(): void {
+    const host = this.#host;
+    const links = this.#links;
+    const options = this.#options;
+    const wantedLinks = this.#wantedLinks;
     const now = host.monotonic();
     const contacts = links.contacts();
-    if (!isFullMesh(links.classSize(), options)) this.lastLargeAt = now;
-    this.isPartial = now - this.lastLargeAt < FULL_MESH_AFTER_MS;
+    if (!isFullMesh(links.classSize(), options)) this.#lastLargeAt = now;
+    this.isPartial = now - this.#lastLargeAt < FULL_MESH_AFTER_MS;
     if (!this.isPartial) return links.choose(null);
     const linked = new Set(host.neighbours());
     // In a large class, connecting is slow because many nodes connect at once. Trying further nodes too early would
     // make it worse. `slowdownOf` is 1 for a small class, and grows to 3.
     const connectTimeoutMs = CONNECT_TIMEOUT_MS * slowdownOf(contacts.length + 1) ** 2;
     const hasAnswered = (id: NodeId) =>
-      !this.isDead(id) && (linked.has(id) || now - (wantedLinks.get(id)?.since ?? now) < connectTimeoutMs);
+      !this.#isDead(id) && (linked.has(id) || now - (wantedLinks.get(id)?.since ?? now) < connectTimeoutMs);
     // In the live class, the rings are spares that nobody uses, so their silence means nothing.
     const isResponsive = options.live ? () => true : hasAnswered;
     const teammates = options.teams?.find((team) => team.includes(host.self)) ?? [];

@@ -101,24 +101,24 @@ export class Peer {
 
 /** Every other node that this one knows. A full roster forgets those that nobody has heard for longest. */
 export class Roster {
-  private readonly members = new Map<NodeId, Peer>();
+  readonly #members = new Map<NodeId, Peer>();
 
   get(id: NodeId): Peer | undefined {
-    return this.members.get(id);
+    return this.#members.get(id);
   }
 
   get size(): number {
-    return this.members.size;
+    return this.#members.size;
   }
 
   get livingCount(): number {
     let livingCount = 0;
-    for (const { isDead } of this.members.values()) if (!isDead) livingCount += 1;
+    for (const { isDead } of this.#members.values()) if (!isDead) livingCount += 1;
     return livingCount;
   }
 
   get linkedCount(): number {
-    return [...this.members.values()].filter(({ isLinked }) => isLinked).length;
+    return [...this.#members.values()].filter(({ isLinked }) => isLinked).length;
   }
 
   /** How many times longer than usual to wait, in a class of this size. */
@@ -127,7 +127,7 @@ export class Roster {
   }
 
   [Symbol.iterator](): IterableIterator<Peer> {
-    return this.members.values();
+    return this.#members.values();
   }
 
   /**
@@ -136,32 +136,32 @@ export class Roster {
    * other of the nodes that the other has just forgotten.
    */
   addFromGossip(id: NodeId, now: Milliseconds, heardByAnyAt: Milliseconds): Peer | undefined {
-    const isFull = this.members.size >= MAX_KNOWN_NODES;
-    if (isFull && !this.forgetOne((member) => member.isDead && member.heardByAnyAt < heardByAnyAt)) return undefined;
-    return this.add(new Peer(id, 'others told of it', now, heardByAnyAt));
+    const isFull = this.#members.size >= MAX_KNOWN_NODES;
+    if (isFull && !this.#forgetOne((member) => member.isDead && member.heardByAnyAt < heardByAnyAt)) return undefined;
+    return this.#add(new Peer(id, 'others told of it', now, heardByAnyAt));
   }
 
   /** Adds a node whose link has opened. If there's no room, a node without a link is forgotten. */
   addNeighbour(id: NodeId, now: Milliseconds): Peer {
-    if (this.members.size >= MAX_KNOWN_NODES && !this.forgetOne((member) => member.isDead)) {
-      this.forgetOne(() => true);
+    if (this.#members.size >= MAX_KNOWN_NODES && !this.#forgetOne((member) => member.isDead)) {
+      this.#forgetOne(() => true);
     }
-    return this.add(new Peer(id, 'its link opened', now, now));
+    return this.#add(new Peer(id, 'its link opened', now, now));
   }
 
-  private add(member: Peer): Peer {
-    this.members.set(member.id, member);
+  #add(member: Peer): Peer {
+    this.#members.set(member.id, member);
     return member;
   }
 
   /** Forgets the node that nobody has heard for longest, among those without a link that pass `mayForget`. */
-  private forgetOne(mayForget: (member: Peer) => boolean): boolean {
+  #forgetOne(mayForget: (member: Peer) => boolean): boolean {
     let oldest: Peer | null = null;
-    for (const member of this.members.values()) {
+    for (const member of this.#members.values()) {
       if (member.isLinked || !mayForget(member)) continue;
       if (oldest === null || member.heardByAnyAt < oldest.heardByAnyAt) oldest = member;
     }
-    return oldest !== null && this.members.delete(oldest.id);
+    return oldest !== null && this.#members.delete(oldest.id);
   }
 }
 
@@ -171,21 +171,24 @@ export class OwnStatus {
   refutations = 0;
   state: 'alive' | 'left' = 'alive';
   /** Signatures cost every receiver milliseconds, so a node only signs once somebody has made up its numbers. */
-  private mustSign = false;
-  private cachedSignature: { readonly refutations: number; readonly proof: Uint8Array } | null = null;
-  private readonly sign: (status: Pick<MemberStatus, 'incarnation' | 'refutations'>) => Uint8Array;
+  #mustSign = false;
+  #cachedSignature: { readonly refutations: number; readonly proof: Uint8Array } | null = null;
+  readonly #sign: (status: Pick<MemberStatus, 'incarnation' | 'refutations'>) => Uint8Array;
 
-  constructor(incarnation: Incarnation, sign: OwnStatus['sign']) {
+  constructor(
+    incarnation: Incarnation,
+    sign: (status: Pick<MemberStatus, 'incarnation' | 'refutations'>) => Uint8Array,
+  ) {
     this.incarnation = incarnation;
-    this.sign = sign;
+    this.#sign = sign;
   }
 
   get proof(): Uint8Array {
-    if (!this.mustSign) return UNSIGNED;
+    if (!this.#mustSign) return UNSIGNED;
     const { refutations } = this;
-    if (this.cachedSignature?.refutations !== refutations)
-      this.cachedSignature = { refutations, proof: this.sign(this) };
-    return this.cachedSignature.proof;
+    if (this.#cachedSignature?.refutations !== refutations)
+      this.#cachedSignature = { refutations, proof: this.#sign(this) };
+    return this.#cachedSignature.proof;
   }
 
   /**
@@ -195,14 +198,14 @@ export class OwnStatus {
    */
   refute(claim: MemberClaim): boolean {
     const { incarnation, refutations, state } = claim;
-    if (this.state === 'left' || (this.mustSign && !isSigned(claim))) return false;
+    if (this.state === 'left' || (this.#mustSign && !isSigned(claim))) return false;
     const isAhead =
       incarnation > this.incarnation || (incarnation === this.incarnation && refutations > this.refutations);
     // Somebody has made up higher numbers for this node. Only a signature outranks those.
-    if (isAhead && !isSigned(claim)) return (this.mustSign = true);
+    if (isAhead && !isSigned(claim)) return (this.#mustSign = true);
     // An earlier incarnation has signed, so this one can only replace it by signing, too.
-    const beginsToSign = isSigned(claim) && !this.mustSign;
-    this.mustSign ||= beginsToSign;
+    const beginsToSign = isSigned(claim) && !this.#mustSign;
+    this.#mustSign ||= beginsToSign;
     const isAccused = incarnation === this.incarnation && refutations >= this.refutations && state !== 'alive';
     if (isAccused) this.refutations = refutations + 1;
     return isAccused || beginsToSign;
@@ -210,7 +213,7 @@ export class OwnStatus {
 
   /** Whether this node has refuted the claim already. */
   hasRefuted(claim: MemberClaim): boolean {
-    const isAboutThisIncarnation = claim.incarnation === this.incarnation || (this.mustSign && !isSigned(claim));
+    const isAboutThisIncarnation = claim.incarnation === this.incarnation || (this.#mustSign && !isSigned(claim));
     return this.state === 'alive' && claim.state !== 'alive' && isAboutThisIncarnation && outranks(this, claim);
   }
 }

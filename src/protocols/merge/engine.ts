@@ -139,12 +139,12 @@ export interface EngineContext {
 export abstract class MergeEngine {
   abstract readonly name: EngineName;
   /** Every field that an edit has changed, keyed by its id (`fieldIdOf`). */
-  private readonly touchedFields = new Map<string, Pick<BoardField, 'kind' | 'key'>>();
+  readonly #touchedFields = new Map<string, Pick<BoardField, 'kind' | 'key'>>();
 
   /** Applies a local edit, and returns what other replicas need to repeat it. Null if it changes nothing. */
   apply(edit: Edit): EngineOperation | null {
     const operation = this.applyLocal(edit);
-    if (operation !== null) this.touch(edit.action);
+    if (operation !== null) this.#touch(edit.action);
     return operation;
   }
 
@@ -162,18 +162,18 @@ export abstract class MergeEngine {
   /** Applies another replica's edit. Returns false, without any effect, if `operation` isn't valid for that edit. */
   receive(edit: Edit, operation: EngineOperation): boolean {
     const isValid = this.applyRemote(edit, operation);
-    if (isValid) this.touch(edit.action);
+    if (isValid) this.#touch(edit.action);
     return isValid;
   }
 
   /** Every field ever touched, even empty ones, sorted. */
   fields(): readonly BoardField[] {
-    return this.sortedFields.map(([field, { kind, key }]) => ({ kind, key, ...this.read(field, kind) }));
+    return this.#sortedFields.map(([field, { kind, key }]) => ({ kind, key, ...this.read(field, kind) }));
   }
 
   value(): BoardValue {
     const board = emptyBoard();
-    for (const [field, { kind, key }] of this.sortedFields)
+    for (const [field, { kind, key }] of this.#sortedFields)
       board[kind].set(key, displayValueOf(kind, this.read(field, kind)));
     return board;
   }
@@ -190,14 +190,14 @@ export abstract class MergeEngine {
 
   /** The size of everything visible: texts, items and values. */
   get contentBytes(): number {
-    return encodedBytes(this.sortedFields.map(([field, { kind }]) => this.displayTextOf(field, kind)).join(''));
+    return encodedBytes(this.#sortedFields.map(([field, { kind }]) => this.#displayTextOf(field, kind)).join(''));
   }
 
   /** Whether `contentBytes` exceeds `bytes`. It only reads the texts if they're long enough to make a difference. */
   showsMoreThan(bytes: number): boolean {
-    const unitCount = this.sortedFields.reduce(
+    const unitCount = this.#sortedFields.reduce(
       (sum, [field, { kind }]) =>
-        sum + (kind === 'text' ? this.textLength(field) : this.displayTextOf(field, kind).length),
+        sum + (kind === 'text' ? this.textLength(field) : this.#displayTextOf(field, kind).length),
       0,
     );
     return MAX_HEADER_BYTES + MAX_UNIT_BYTES * unitCount > bytes && this.contentBytes > bytes;
@@ -235,17 +235,17 @@ export abstract class MergeEngine {
   protected abstract applyLocal(edit: Edit): EngineOperation | null;
   protected abstract applyRemote(edit: Edit, operation: EngineOperation): boolean;
 
-  private get sortedFields() {
-    return [...this.touchedFields].sort(([a], [b]) => (a < b ? -1 : 1));
+  get #sortedFields() {
+    return [...this.#touchedFields].sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
-  private displayTextOf(field: string, kind: FieldKind): string {
+  #displayTextOf(field: string, kind: FieldKind): string {
     return [displayValueOf(kind, this.read(field, kind))].flat().join('');
   }
 
-  private touch(action: BoardAction): void {
+  #touch(action: BoardAction): void {
     const field = fieldIdOf(action);
-    if (!this.touchedFields.has(field)) this.touchedFields.set(field, { kind: fieldKindOf(action), key: action.key });
+    if (!this.#touchedFields.has(field)) this.#touchedFields.set(field, { kind: fieldKindOf(action), key: action.key });
   }
 }
 

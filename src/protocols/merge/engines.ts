@@ -37,20 +37,20 @@ export class BoardEngine {
    * is never given to `receive`.
    */
   readonly ledgerKeeper: LedgerKeeper;
-  private readonly now: () => Milliseconds;
-  private operationCount = 0;
-  private totalMs: Milliseconds = 0;
+  readonly #now: () => Milliseconds;
+  #operationCount = 0;
+  #totalMs: Milliseconds = 0;
   /** Local edits that changed something. */
-  private editCount = 0;
+  #editCount = 0;
   /** The size of those local edits on the wire. */
-  private editBytes = 0;
-  private receivedBytes = 0;
+  #editBytes = 0;
+  #receivedBytes = 0;
 
   /** @param now a clock that never jumps */
   constructor(engine: MergeEngine, now: () => Milliseconds) {
     this.engine = new GuardedEngine(engine);
     this.ledgerKeeper = new LedgerKeeper(engine.name);
-    this.now = now;
+    this.#now = now;
   }
 
   get name(): EngineName {
@@ -59,7 +59,12 @@ export class BoardEngine {
 
   /** What the engine has cost at this node so far. */
   get costs() {
-    const { editCount, editBytes, receivedBytes, contentBytes, engine, operationCount, totalMs } = this;
+    const { contentBytes, engine } = this;
+    const editCount = this.#editCount;
+    const editBytes = this.#editBytes;
+    const receivedBytes = this.#receivedBytes;
+    const operationCount = this.#operationCount;
+    const totalMs = this.#totalMs;
     // A library saves its own document. Our engines are rebuilt from the edits, so their state is all of the edits.
     const stateBytes = engine.savedBytes?.() ?? editBytes + receivedBytes;
     // Null until a browser’s coarse clock has measured any time.
@@ -73,17 +78,17 @@ export class BoardEngine {
 
   /** Applies a local edit. Its effect says what it removed, and has the operation that other replicas `receive`. */
   apply(edit: Edit): EngineEffect {
-    const { operation, removed, added } = this.timed(() => this.engine.applyWithDifference(edit));
+    const { operation, removed, added } = this.#timed(() => this.engine.applyWithDifference(edit));
     if (operation !== null) {
-      this.editCount += 1;
-      this.editBytes += this.wireBytesOf(edit, operation);
+      this.#editCount += 1;
+      this.#editBytes += this.#wireBytesOf(edit, operation);
     }
     return { engine: this.name, ...effectOf(edit, operation, removed, added) };
   }
 
   receive(edit: Edit, operation: Uint8Array): boolean {
-    if (!this.timed(() => this.engine.receive(edit, operation))) return false;
-    this.receivedBytes += this.wireBytesOf(edit, operation);
+    if (!this.#timed(() => this.engine.receive(edit, operation))) return false;
+    this.#receivedBytes += this.#wireBytesOf(edit, operation);
     return true;
   }
 
@@ -103,18 +108,18 @@ export class BoardEngine {
     let finishingSinceMs = 0;
     const result = this.engine.inTransaction(() => {
       const result = receive();
-      finishingSinceMs = this.now();
+      finishingSinceMs = this.#now();
       return result;
     });
-    this.totalMs += this.now() - finishingSinceMs;
+    this.#totalMs += this.#now() - finishingSinceMs;
     return result;
   }
 
-  private timed<Result>(operate: () => Result): Result {
-    const startMs = this.now();
+  #timed<Result>(operate: () => Result): Result {
+    const startMs = this.#now();
     const result = operate();
-    this.totalMs += this.now() - startMs;
-    this.operationCount += 1;
+    this.#totalMs += this.#now() - startMs;
+    this.#operationCount += 1;
     return result;
   }
 
@@ -122,7 +127,7 @@ export class BoardEngine {
    * The bytes that an edit takes on the wire. A library's operation is complete, but our own engines, which have no
    * `savedBytes`, also need the edit.
    */
-  private wireBytesOf({ author, number, wallClockMs, action }: Edit, operation: Uint8Array): number {
+  #wireBytesOf({ author, number, wallClockMs, action }: Edit, operation: Uint8Array): number {
     const editBytes = this.engine.savedBytes ? 0 : encodedBytes([author, number, wallClockMs, action]);
     return editBytes + operation.length;
   }

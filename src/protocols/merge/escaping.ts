@@ -62,11 +62,11 @@ export function escapeForLibrary(action: BoardAction, escape = escaped): BoardAc
  */
 export class SurrogatePlaceholders {
   /** The original text of each edit that has typed a surrogate. */
-  private readonly textsByEdit = new Map<EditId, string>();
+  readonly #textsByEdit = new Map<EditId, string>();
 
   remember(edit: Edit): void {
     const { action } = edit;
-    if (action.do === 'type' && action.text.search(SURROGATES) >= 0) this.textsByEdit.set(editIdOf(edit), action.text);
+    if (action.do === 'type' && action.text.search(SURROGATES) >= 0) this.#textsByEdit.set(editIdOf(edit), action.text);
   }
 
   /**
@@ -78,7 +78,7 @@ export class SurrogatePlaceholders {
     const atoms = atomsOf();
     return text.replaceAll(PLACEHOLDER, (_, position: number) => {
       const atom = atoms[position];
-      return (atom && this.textsByEdit.get(atom.edit)?.[atom.index]) ?? PLACEHOLDER;
+      return (atom && this.#textsByEdit.get(atom.edit)?.[atom.index]) ?? PLACEHOLDER;
     });
   }
 }

@@ -22,60 +22,60 @@ const MAX_REASON_LENGTH = 120;
  */
 export class GuardedEngine extends MergeEngine {
   readonly name: EngineName;
-  private readonly inner: MergeEngine;
-  private failureReason: string | null = null;
+  readonly inner: MergeEngine;
+  #failureReason: string | null = null;
 
   constructor(inner: MergeEngine) {
     super();
     this.name = inner.name;
     this.inner = inner;
-    if (inner.savedBytes) this.savedBytes = () => this.guarded(() => inner.savedBytes?.()) ?? 0;
+    if (inner.savedBytes) this.savedBytes = () => this.#guarded(() => inner.savedBytes?.()) ?? 0;
   }
 
   /** Why the engine was stopped, or null while it works. */
   get failure(): string | null {
-    return this.failureReason;
+    return this.#failureReason;
   }
 
   stop(reason: string): void {
-    this.failureReason ??= reason.slice(0, MAX_REASON_LENGTH);
+    this.#failureReason ??= reason.slice(0, MAX_REASON_LENGTH);
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
-    return this.guarded(() => this.inner.applyWithDifference(edit)) ?? { operation: null, removed: [], added: [] };
+    return this.#guarded(() => this.inner.applyWithDifference(edit)) ?? { operation: null, removed: [], added: [] };
   }
 
   override fields(): readonly BoardField[] {
-    return this.guarded(() => this.inner.fields()) ?? [];
+    return this.#guarded(() => this.inner.fields()) ?? [];
   }
 
   override value(): BoardValue {
-    return this.guarded(() => this.inner.value()) ?? emptyBoard();
+    return this.#guarded(() => this.inner.value()) ?? emptyBoard();
   }
 
   override read(field: string, kind: FieldKind): FieldContent {
     // An engine may list the field's `atoms` in a lazy getter. Copying the result runs that getter inside the guard.
-    return this.guarded(() => ({ ...this.inner.read(field, kind) })) ?? EMPTY_CONTENT;
+    return this.#guarded(() => ({ ...this.inner.read(field, kind) })) ?? EMPTY_CONTENT;
   }
 
   override atomsWithTombstones(field: string): readonly Atom[] {
-    return this.guarded(() => this.inner.atomsWithTombstones(field)) ?? [];
+    return this.#guarded(() => this.inner.atomsWithTombstones(field)) ?? [];
   }
 
   override textLength(field: string): number {
-    return this.guarded(() => this.inner.textLength(field)) ?? 0;
+    return this.#guarded(() => this.inner.textLength(field)) ?? 0;
   }
 
   override get contentBytes(): number {
-    return this.guarded(() => this.inner.contentBytes) ?? 0;
+    return this.#guarded(() => this.inner.contentBytes) ?? 0;
   }
 
   override showsMoreThan(bytes: number): boolean {
-    return this.guarded(() => this.inner.showsMoreThan(bytes)) ?? false;
+    return this.#guarded(() => this.inner.showsMoreThan(bytes)) ?? false;
   }
 
   override get tombstoneCount(): number | null {
-    return this.guarded(() => this.inner.tombstoneCount) ?? null;
+    return this.#guarded(() => this.inner.tombstoneCount) ?? null;
   }
 
   /**
@@ -85,7 +85,7 @@ export class GuardedEngine extends MergeEngine {
   override inTransaction<Result>(receive: () => Result): Result {
     // Once `receive` has run, `finish` only returns its result or throws its error. Until then, it's `receive` itself.
     let finish = receive;
-    this.guarded(() =>
+    this.#guarded(() =>
       this.inner.inTransaction(() => {
         try {
           const result = receive();
@@ -109,17 +109,17 @@ export class GuardedEngine extends MergeEngine {
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    return this.guarded(() => this.inner.apply(edit)) ?? null;
+    return this.#guarded(() => this.inner.apply(edit)) ?? null;
   }
 
   /** A stopped engine can't tell whether an operation is invalid, so it reports every operation as valid. */
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
-    return this.guarded(() => this.inner.receive(edit, operation)) ?? true;
+    return this.#guarded(() => this.inner.receive(edit, operation)) ?? true;
   }
 
   /** Undefined if the engine is stopped, or throws now. */
-  private guarded<Result>(use: () => Result): Result | undefined {
-    if (this.failureReason !== null) return undefined;
+  #guarded<Result>(use: () => Result): Result | undefined {
+    if (this.#failureReason !== null) return undefined;
     try {
       return use();
     } catch (error) {

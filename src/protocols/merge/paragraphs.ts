@@ -54,46 +54,46 @@ interface ParagraphedText {
 export class LastWriteWinsByParagraph extends MergeEngine {
   readonly name = 'lww-paragraph';
   /** For the shared board's other fields: values, counters, sets and lists. */
-  private readonly otherFields: LastWriteWins;
-  private readonly texts = new Map<string, ParagraphedText>();
+  readonly #otherFields: LastWriteWins;
+  readonly #texts = new Map<string, ParagraphedText>();
 
   constructor(context: EngineContext) {
     super();
-    this.otherFields = new LastWriteWins('lww', context);
+    this.#otherFields = new LastWriteWins('lww', context);
   }
 
   override get tombstoneCount(): number {
-    const paragraphs = [...this.texts.values()].flatMap(({ latestWrites }) => [...latestWrites]);
+    const paragraphs = [...this.#texts.values()].flatMap(({ latestWrites }) => [...latestWrites]);
     return (
-      this.otherFields.tombstoneCount + paragraphs.filter(([id, { letters }]) => id && letters.length === 0).length
+      this.#otherFields.tombstoneCount + paragraphs.filter(([id, { letters }]) => id && letters.length === 0).length
     );
   }
 
   override read(field: string, kind: FieldKind): FieldContent {
-    if (kind !== 'text') return this.otherFields.read(field, kind);
-    const atoms = this.paragraphsOf(field).flatMap(({ letters }) => letters);
+    if (kind !== 'text') return this.#otherFields.read(field, kind);
+    const atoms = this.#paragraphsOf(field).flatMap(({ letters }) => letters);
     return { atoms, contents: atoms.map(({ content }) => content) };
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
     const { action } = edit;
-    if (action.do !== 'type' && action.do !== 'erase') return this.otherFields.apply(edit);
-    const change = this.changeFor(edit, action);
+    if (action.do !== 'type' && action.do !== 'erase') return this.#otherFields.apply(edit);
+    const change = this.#changeFor(edit, action);
     if (change === null) return null;
-    this.applyChange(edit, change);
+    this.#applyChange(edit, change);
     return encodeBody(change);
   }
 
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
-    if (fieldKindOf(edit.action) !== 'text') return this.otherFields.receive(edit, operation);
+    if (fieldKindOf(edit.action) !== 'text') return this.#otherFields.receive(edit, operation);
     const change = decodeChange(operation);
-    return change !== null && this.applyChange(edit, change);
+    return change !== null && this.#applyChange(edit, change);
   }
 
   /** Joins the paragraphs that the edit touches, edits them as one text, and cuts that at its line breaks again. */
-  private changeFor(edit: Edit, action: Extract<BoardAction, { do: 'type' | 'erase' }>): ParagraphChange | null {
+  #changeFor(edit: Edit, action: Extract<BoardAction, { do: 'type' | 'erase' }>): ParagraphChange | null {
     const field = fieldIdOf(action);
-    const paragraphs = this.paragraphsOf(field);
+    const paragraphs = this.#paragraphsOf(field);
     const end = action.position + (action.do === 'erase' ? action.count : 0);
     // A position between two paragraphs is the end of the first.
     const paragraphIndexAt = (position: number) =>
@@ -119,13 +119,13 @@ export class LastWriteWinsByParagraph extends MergeEngine {
           oldLetters.length !== newLetters.length || oldLetters.some((letter, index) => letter !== newLetters[index]),
       )
       .map(({ element, newLetters }) => ({ id: element?.id ?? null, spans: spansOf(newLetters) }));
-    const place = this.textOf(field).order.placeAt(firstIndex);
+    const place = this.#textOf(field).order.placeAt(firstIndex);
     return { writes, fresh: newParagraphs.length === 0 ? null : { place, contents: newParagraphs.map(spansOf) } };
   }
 
   /** Returns false, without any effect, if the change names a paragraph that doesn't exist. */
-  private applyChange(edit: Edit, { writes, fresh }: ParagraphChange): boolean {
-    const { order, latestWrites } = this.textOf(fieldIdOf(edit.action));
+  #applyChange(edit: Edit, { writes, fresh }: ParagraphChange): boolean {
+    const { order, latestWrites } = this.#textOf(fieldIdOf(edit.action));
     if (writes.some(({ id }) => id && !order.find(id)) || (fresh && !order.hasPlace(fresh.place))) return false;
     const write = (element: SequenceElement | null, spans: readonly Span[]): void => {
       const currentEdit = latestWrites.get(element)?.edit;
@@ -145,8 +145,8 @@ export class LastWriteWinsByParagraph extends MergeEngine {
     return true;
   }
 
-  private paragraphsOf(field: string) {
-    const { order, latestWrites } = this.textOf(field);
+  #paragraphsOf(field: string) {
+    const { order, latestWrites } = this.#textOf(field);
     let end = 0;
     return [null, ...order.visible].map((element) => {
       const letters = latestWrites.get(element)?.letters ?? [];
@@ -155,9 +155,9 @@ export class LastWriteWinsByParagraph extends MergeEngine {
     });
   }
 
-  private textOf(field: string): ParagraphedText {
-    const text = this.texts.get(field) ?? { order: new Sequence(), latestWrites: new Map() };
-    this.texts.set(field, text);
+  #textOf(field: string): ParagraphedText {
+    const text = this.#texts.get(field) ?? { order: new Sequence(), latestWrites: new Map() };
+    this.#texts.set(field, text);
     return text;
   }
 }

@@ -10,15 +10,15 @@ const MAX_CHUNK_LENGTH = 128;
  */
 export class Rope<Item extends Atom> {
   /** No chunk is empty. */
-  private readonly chunks: readonly (readonly Item[])[];
+  readonly #chunks: readonly (readonly Item[])[];
   readonly length: number;
   /** Whether an atom may be in the rope twice, as after `concat`. */
-  private readonly mayRepeat: boolean;
+  readonly #mayRepeat: boolean;
 
   private constructor(chunks: readonly (readonly Item[])[], length: number, mayRepeat: boolean) {
-    this.chunks = chunks;
+    this.#chunks = chunks;
     this.length = length;
-    this.mayRepeat = mayRepeat;
+    this.#mayRepeat = mayRepeat;
   }
 
   /**
@@ -36,7 +36,7 @@ export class Rope<Item extends Atom> {
 
   /** Concatenates ropes, but keeps only the first occurrence of each atom. */
   static union<Item extends Atom>([first = Rope.of<Item>([]), ...others]: readonly Rope<Item>[]): Rope<Item> {
-    const base = first.mayRepeat ? Rope.of(distinct(first.toArray())) : first;
+    const base = first.#mayRepeat ? Rope.of(distinct(first.toArray())) : first;
     const additions = others.flatMap((other) => {
       const { removed: fromOther, added: fromBase } = other.differenceTo(base);
       // What `other` has, and `base` lacks.
@@ -46,17 +46,17 @@ export class Rope<Item extends Atom> {
   }
 
   toArray(): Item[] {
-    return concatChunks(this.chunks);
+    return concatChunks(this.#chunks);
   }
 
   at(position: number): Item | undefined {
-    const { chunkIndex, start } = this.chunkAt(position);
-    return this.chunks[chunkIndex]?.[position - start];
+    const { chunkIndex, start } = this.#chunkAt(position);
+    return this.#chunks[chunkIndex]?.[position - start];
   }
 
   filter(isKept: (item: Item) => boolean): Rope<Item> {
     const kept = this.toArray().filter(isKept);
-    return kept.length === this.length ? this : Rope.of(kept, this.mayRepeat);
+    return kept.length === this.length ? this : Rope.of(kept, this.#mayRepeat);
   }
 
   /**
@@ -67,15 +67,15 @@ export class Rope<Item extends Atom> {
     const from = Math.min(position, this.length);
     const to = Math.min(position + count, this.length);
     if (from === to && inserted.length === 0) return this;
-    const [first, last] = [this.chunkAt(from), this.chunkAt(to)];
-    const head = this.chunks[first.chunkIndex]?.slice(0, from - first.start) ?? [];
-    const tail = this.chunks[last.chunkIndex]?.slice(to - last.start) ?? [];
-    const chunks = this.chunks.toSpliced(
+    const [first, last] = [this.#chunkAt(from), this.#chunkAt(to)];
+    const head = this.#chunks[first.chunkIndex]?.slice(0, from - first.start) ?? [];
+    const tail = this.#chunks[last.chunkIndex]?.slice(to - last.start) ?? [];
+    const chunks = this.#chunks.toSpliced(
       first.chunkIndex,
       last.chunkIndex - first.chunkIndex + 1,
       ...splitIntoChunks(head.concat(inserted, tail)),
     );
-    return new Rope(chunks, this.length - (to - from) + inserted.length, this.mayRepeat);
+    return new Rope(chunks, this.length - (to - from) + inserted.length, this.#mayRepeat);
   }
 
   /**
@@ -83,9 +83,9 @@ export class Rope<Item extends Atom> {
    * counts as unchanged.
    */
   differenceTo(other: Rope<Item>): FieldDifference<Item> {
-    const [oldChunks, newChunks] = withoutSharedObjects(this.chunks, other.chunks);
+    const [oldChunks, newChunks] = withoutSharedObjects(this.#chunks, other.#chunks);
     const [removed, added] = withoutSharedObjects(concatChunks(oldChunks), concatChunks(newChunks));
-    if (!this.mayRepeat || removed.length === 0) return { removed, added };
+    if (!this.#mayRepeat || removed.length === 0) return { removed, added };
     // A removed atom may still be there a second time, in a chunk that both ropes share. Listing it as added too makes
     // it count as unchanged.
     const removedEdits = new Set(removed.map(({ edit }) => edit));
@@ -93,8 +93,8 @@ export class Rope<Item extends Atom> {
   }
 
   /** The chunk that holds this position, or else the last chunk. `start` is the position of its first item. */
-  private chunkAt(position: number): { readonly chunkIndex: number; readonly start: number } {
-    const { chunks } = this;
+  #chunkAt(position: number): { readonly chunkIndex: number; readonly start: number } {
+    const chunks = this.#chunks;
     let [chunkIndex, start] = [0, 0];
     while (chunkIndex < chunks.length - 1 && start + chunks[chunkIndex]!.length <= position)
       start += chunks[chunkIndex++]!.length;

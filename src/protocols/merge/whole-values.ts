@@ -58,14 +58,14 @@ const decodeOperation = decoderOf(
 
 /** Last write wins keeps one version of a field, and ‘siblings’ keeps all concurrent ones. They share the rest. */
 export abstract class WholeValues extends MergeEngine {
-  private readonly clock: Pick<HybridClock, 'tick' | 'receive'> | null;
-  private readonly history = new VersionHistory();
+  readonly #clock: Pick<HybridClock, 'tick' | 'receive'> | null;
+  readonly #history = new VersionHistory();
   /** By field id: the current versions, as `survivors` has chosen them. */
   protected readonly currentVersions = new Map<string, readonly FieldVersion[]>();
 
   constructor(clock: Pick<HybridClock, 'tick' | 'receive'> | null) {
     super();
-    this.clock = clock;
+    this.#clock = clock;
   }
 
   /** The versions that stay when `incoming` arrives. Every replica must return them in the same order. */
@@ -82,16 +82,16 @@ export abstract class WholeValues extends MergeEngine {
   }
 
   override read(field: string, kind: FieldKind): FieldContent {
-    const atoms = this.piecesOf(field, kind).toArray();
+    const atoms = this.#piecesOf(field, kind).toArray();
     return { atoms, contents: atoms.map(({ content }) => content) };
   }
 
   override textLength(field: string): number {
-    return this.piecesOf(field, 'text').length;
+    return this.#piecesOf(field, 'text').length;
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
-    const pieces = () => this.piecesOf(fieldIdOf(edit.action), fieldKindOf(edit.action));
+    const pieces = () => this.#piecesOf(fieldIdOf(edit.action), fieldKindOf(edit.action));
     const before = pieces();
     const operation = this.apply(edit);
     return { operation, ...before.differenceTo(pieces()) };
@@ -100,27 +100,27 @@ export abstract class WholeValues extends MergeEngine {
   protected override applyLocal(edit: Edit): EngineOperation | null {
     const { action } = edit;
     const [field, kind] = [fieldIdOf(action), fieldKindOf(action)];
-    const before = this.piecesOf(field, kind);
+    const before = this.#piecesOf(field, kind);
     if (this.readsBeforeWriting(kind) && applyToRope(action, editIdOf(edit), before) === before) return null;
     const baseIds = this.readsBeforeWriting(kind) ? this.currentVersionsOf(field).map(({ id }) => id) : [];
-    const hybridTime = this.clock && this.clock.tick();
-    this.write(edit, baseIds, hybridTime);
+    const hybridTime = this.#clock && this.#clock.tick();
+    this.#write(edit, baseIds, hybridTime);
     return encodeBody({ over: baseIds, at: hybridTime });
   }
 
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
     const decoded = decodeOperation(operation);
-    if (decoded === null || (decoded.at === null) !== (this.clock === null)) return false;
+    if (decoded === null || (decoded.at === null) !== (this.#clock === null)) return false;
     // Every replica has to join the versions that a write names, so it may only name what it can have read.
     const canHaveRead = this.readsBeforeWriting(fieldKindOf(edit.action))
       ? this.canCoexist(decoded.over)
       : decoded.over.length === 0;
-    if (!canHaveRead || !this.write(edit, decoded.over, decoded.at)) return false;
-    if (decoded.at !== null) this.clock!.receive(decoded.at);
+    if (!canHaveRead || !this.#write(edit, decoded.over, decoded.at)) return false;
+    if (decoded.at !== null) this.#clock!.receive(decoded.at);
     return true;
   }
 
-  private piecesOf(field: string, kind: FieldKind): Rope<Piece> {
+  #piecesOf(field: string, kind: FieldKind): Rope<Piece> {
     return joinVersions(
       kind,
       this.currentVersionsOf(field).map(({ pieces }) => pieces),
@@ -128,12 +128,12 @@ export abstract class WholeValues extends MergeEngine {
   }
 
   /** Returns false, without any effect, if the history refuses `baseIds`. */
-  private write(edit: Edit, baseIds: readonly EditId[], hybridTime: HybridTime | null): boolean {
-    if (!this.history.add(edit, baseIds)) return false;
+  #write(edit: Edit, baseIds: readonly EditId[], hybridTime: HybridTime | null): boolean {
+    if (!this.#history.add(edit, baseIds)) return false;
     const [id, field] = [editIdOf(edit), fieldIdOf(edit.action)];
     this.currentVersions.set(
       field,
-      this.survivors(this.currentVersionsOf(field), { id, edit, hybridTime, pieces: this.history.valueWrittenBy(id) }),
+      this.survivors(this.currentVersionsOf(field), { id, edit, hybridTime, pieces: this.#history.valueWrittenBy(id) }),
     );
     return true;
   }
@@ -213,53 +213,53 @@ interface VersionRecipe {
  * typed into a long text takes a few bytes on the wire. Recent versions are cached.
  */
 export class VersionHistory {
-  private readonly recipes = new Map<EditId, VersionRecipe>();
+  readonly #recipes = new Map<EditId, VersionRecipe>();
   /** The cached versions. The least recently used comes first. */
-  private readonly cache = new Map<EditId, Rope<Piece>>();
-  private readonly checkpoints = new Map<EditId, Rope<Piece>>();
+  readonly #cache = new Map<EditId, Rope<Piece>>();
+  readonly #checkpoints = new Map<EditId, Rope<Piece>>();
 
   /** Returns false, without any effect, unless all `baseIds` are writes of the same field that the author had seen. */
   add(edit: Edit, baseIds: readonly EditId[]): boolean {
     const { action, seen } = edit;
     const isValidBase = (id: EditId) => {
-      const baseAction = this.recipes.get(id)?.action;
+      const baseAction = this.#recipes.get(id)?.action;
       return baseAction !== undefined && fieldIdOf(baseAction) === fieldIdOf(action) && hasSeenId(seen, id);
     };
     if (!baseIds.every(isValidBase)) return false;
-    this.recipes.set(editIdOf(edit), { action, baseIds, arrivalIndex: this.recipes.size });
+    this.#recipes.set(editIdOf(edit), { action, baseIds, arrivalIndex: this.#recipes.size });
     return true;
   }
 
   valueWrittenBy(id: EditId): Rope<Piece> {
-    const version = this.stored(id) ?? this.rebuild(id);
-    this.cache.delete(id);
-    this.cache.set(id, version);
-    if (this.cache.size > MAX_CACHED_VERSIONS) this.cache.delete(this.cache.keys().next().value!);
+    const version = this.#stored(id) ?? this.#rebuild(id);
+    this.#cache.delete(id);
+    this.#cache.set(id, version);
+    if (this.#cache.size > MAX_CACHED_VERSIONS) this.#cache.delete(this.#cache.keys().next().value!);
     return version;
   }
 
-  private stored(id: EditId): Rope<Piece> | undefined {
-    return this.cache.get(id) ?? this.checkpoints.get(id);
+  #stored(id: EditId): Rope<Piece> | undefined {
+    return this.#cache.get(id) ?? this.#checkpoints.get(id);
   }
 
-  private rebuild(id: EditId): Rope<Piece> {
+  #rebuild(id: EditId): Rope<Piece> {
     const uncachedIds = new Set([id]);
     // The loop also visits ids added during it.
     for (const writeId of uncachedIds)
-      for (const baseId of this.recipes.get(writeId)!.baseIds) if (!this.stored(baseId)) uncachedIds.add(baseId);
-    const writes = Array.from(uncachedIds, (writeId) => ({ id: writeId, ...this.recipes.get(writeId)! }));
+      for (const baseId of this.#recipes.get(writeId)!.baseIds) if (!this.#stored(baseId)) uncachedIds.add(baseId);
+    const writes = Array.from(uncachedIds, (writeId) => ({ id: writeId, ...this.#recipes.get(writeId)! }));
     writes.sort((a, b) => a.arrivalIndex - b.arrivalIndex);
     /** Versions are freed after their last use, so a long history doesn't fill the memory. */
     const lastReader = new Map<EditId, EditId>();
     for (const { id: reader, baseIds } of writes) for (const baseId of baseIds) lastReader.set(baseId, reader);
     const rebuilt = new Map<EditId, Rope<Piece>>();
     for (const [index, { id: writeId, action, baseIds }] of writes.entries()) {
-      const bases = baseIds.map((baseId) => (this.stored(baseId) ?? rebuilt.get(baseId))!);
+      const bases = baseIds.map((baseId) => (this.#stored(baseId) ?? rebuilt.get(baseId))!);
       const version = applyToRope(action, writeId, joinVersions(fieldKindOf(action), bases));
       rebuilt.set(writeId, version);
       // The last ones are left out, or each of many writes over one old version could get a checkpoint of its own.
       const isCheckpoint = (index + 1) % CHECKPOINT_EVERY === 0 && index + CHECKPOINT_EVERY < writes.length;
-      if (isCheckpoint) this.checkpoints.set(writeId, version);
+      if (isCheckpoint) this.#checkpoints.set(writeId, version);
       for (const baseId of baseIds) if (lastReader.get(baseId) === writeId) rebuilt.delete(baseId);
     }
     return rebuilt.get(id)!;

@@ -25,36 +25,36 @@ interface AnnotationContext {
  * configuration (the set of members, with its own log) in which it happened.
  */
 export class RaftAnnotations {
-  private readonly host: Host<RaftWireMessage>;
-  private readonly context: () => AnnotationContext;
-  private readonly listeners = new Set<() => void>();
-  private lastStateJson = '';
+  readonly #host: Host<RaftWireMessage>;
+  readonly #context: () => AnnotationContext;
+  readonly #listeners = new Set<() => void>();
+  #lastStateJson = '';
 
   constructor(host: Host<RaftWireMessage>, context: () => AnnotationContext) {
-    this.host = host;
-    this.context = context;
+    this.#host = host;
+    this.#context = context;
   }
 
   /** Records an event once this node's pending writes are on disk, since nobody should see what a crash could undo. */
   add(kind: string, detail: Detail): void {
-    const { configuration, diskIncarnation } = this.context();
+    const { configuration, diskIncarnation } = this.#context();
     const member = { configuration: configurationNameOf(configuration!), diskIncarnation };
-    this.host.disk.whenDurable(() => this.host.record(kind, { ...member, ...detail }));
+    this.#host.disk.whenDurable(() => this.#host.record(kind, { ...member, ...detail }));
   }
 
   /** Records the node's state and calls the listeners, if the state or the configuration has changed. */
   roleMayHaveChanged(): void {
-    const { configuration, state } = this.context();
+    const { configuration, state } = this.#context();
     if (configuration === null) return;
     const stateJson = JSON.stringify([configurationNameOf(configuration), state]);
-    if (stateJson === this.lastStateJson) return;
-    this.lastStateJson = stateJson;
+    if (stateJson === this.#lastStateJson) return;
+    this.#lastStateJson = stateJson;
     this.add('role', { ...state });
-    for (const listener of this.listeners) listener();
+    for (const listener of this.#listeners) listener();
   }
 
   onChange(listener: () => void): Cancel {
-    this.listeners.add(listener);
-    return () => this.listeners.delete(listener);
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 }

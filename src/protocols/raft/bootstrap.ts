@@ -29,23 +29,24 @@ interface Seeking {
  * Invariant: in a large class, a node only founds one after it has heard from a majority of the founders.
  */
 export class Bootstrap {
-  private readonly context: RaftContext;
-  private state: { readonly name: 'idle' } | Seeking = { name: 'idle' };
+  readonly #context: RaftContext;
+  #state: { readonly name: 'idle' } | Seeking = { name: 'idle' };
 
   constructor(context: RaftContext) {
-    this.context = context;
+    this.#context = context;
   }
 
   get isSeeking(): boolean {
-    return this.state.name === 'seeking';
+    return this.#state.name === 'seeking';
   }
 
   /** Runs `call` as soon as the node has a configuration. Returns false if too many calls are waiting already. */
   whenConfigured(call: () => void): boolean {
-    const { context, state } = this;
+    const context = this.#context;
+    const state = this.#state;
     if (context.configuration !== null) call();
     else if (state.name === 'idle') {
-      this.state = { name: 'seeking', since: context.host.monotonic(), waitingCalls: [call] };
+      this.#state = { name: 'seeking', since: context.host.monotonic(), waitingCalls: [call] };
       // Each reply also says which configuration its sender is in, if any.
       context.askAllWhoLeads();
     } else if (state.waitingCalls.length < MAX_WAITING_CALLS) state.waitingCalls.push(call);
@@ -60,46 +61,48 @@ export class Bootstrap {
 
   /** Runs the waiting calls, because the node has a configuration now. */
   finish(): void {
-    const { state } = this;
-    this.state = { name: 'idle' };
+    const state = this.#state;
+    this.#state = { name: 'idle' };
     if (state.name === 'seeking') for (const call of state.waitingCalls) call();
   }
 
   /** Founds the first configuration, once enough others have said that they know of none. */
   foundIfDue(): void {
-    const { context, state } = this;
+    const context = this.#context;
+    const state = this.#state;
     if (context.configuration !== null || state.name !== 'seeking') return;
     // `timeoutFactor` stretches all of Raft's timeouts, for example in the teacher's slow motion.
     const waitedMs = (context.host.monotonic() - state.since) / context.timeoutFactor;
     const founders = context.founders();
-    if (founders === null) this.foundInSmallClass(waitedMs);
-    else this.foundInLargeClass(founders, waitedMs);
+    if (founders === null) this.#foundInSmallClass(waitedMs);
+    else this.#foundInLargeClass(founders, waitedMs);
   }
 
-  private foundInSmallClass(waitedMs: Milliseconds): void {
-    const neighbours = this.context.host.neighbours();
+  #foundInSmallClass(waitedMs: Milliseconds): void {
+    const neighbours = this.#context.host.neighbours();
     const minAnswers = waitedMs < ALL_ANSWERS_MS ? Math.max(1, neighbours.length) : neighbours.length / 2;
-    if (this.haveNoConfiguration(neighbours, minAnswers) || waitedMs >= MAX_SEEK_MS) this.context.foundConfiguration();
+    if (this.#haveNoConfiguration(neighbours, minAnswers) || waitedMs >= MAX_SEEK_MS)
+      this.#context.foundConfiguration();
   }
 
   /**
    * Founders take turns, and never act without a majority of the founders. Otherwise there could be two configurations,
    * and both would confirm writes.
    */
-  private foundInLargeClass(founders: readonly NodeId[], waitedMs: Milliseconds): void {
-    const { self } = this.context.host;
+  #foundInLargeClass(founders: readonly NodeId[], waitedMs: Milliseconds): void {
+    const { self } = this.#context.host;
     if (!founders.includes(self)) return;
     const turnAfterMs = founders.indexOf(self) * FOUNDERS_TURN_MS;
     const others = founders.filter((id) => id !== self);
     const minAnswers = waitedMs < ALL_FOUNDERS_MS + turnAfterMs ? others.length : founders.length / 2;
     // Founders that have been silent for longer than `MAX_SEEK_MS` don't become members.
-    if (waitedMs >= turnAfterMs && this.haveNoConfiguration(others, minAnswers))
-      this.context.foundConfiguration(MAX_SEEK_MS);
+    if (waitedMs >= turnAfterMs && this.#haveNoConfiguration(others, minAnswers))
+      this.#context.foundConfiguration(MAX_SEEK_MS);
   }
 
   /** Whether at least `minAnswers` of these nodes have answered, and none of them is in a configuration. */
-  private haveNoConfiguration(ids: readonly NodeId[], minAnswers: number): boolean {
-    const statuses = ids.flatMap((id) => this.context.rpc.statusOf(id) ?? []);
+  #haveNoConfiguration(ids: readonly NodeId[], minAnswers: number): boolean {
+    const statuses = ids.flatMap((id) => this.#context.rpc.statusOf(id) ?? []);
     return statuses.length >= minAnswers && statuses.every(({ configuration }) => configuration === null);
   }
 }

@@ -31,30 +31,30 @@ const MAX_VERIFY_MS: Milliseconds = 2_400;
  * members has moved. It only moves to another lineage for the same reasons, or if more of its neighbours are there.
  */
 export class CatchUp {
-  private readonly context: RaftContext;
-  private readonly takeover: Takeover;
-  private state: 'settled' | 'verifying' = 'settled';
-  private verifyAfterMs = FIRST_VERIFY_MS;
+  readonly #context: RaftContext;
+  readonly #takeover: Takeover;
+  #state: 'settled' | 'verifying' = 'settled';
+  #verifyAfterMs = FIRST_VERIFY_MS;
   /** When this node last compared configurations with each other node. */
-  private readonly exchangedAt = new Map<NodeId, Milliseconds>();
+  readonly #exchangedAt = new Map<NodeId, Milliseconds>();
 
   constructor(context: RaftContext, takeover: Takeover) {
-    this.context = context;
-    this.takeover = takeover;
+    this.#context = context;
+    this.#takeover = takeover;
   }
 
   resetBackoff(): void {
-    this.verifyAfterMs = FIRST_VERIFY_MS;
+    this.#verifyAfterMs = FIRST_VERIFY_MS;
   }
 
   /** A message has shown that its sender is in another configuration. The node that is behind gets the newer one. */
   compareWith(from: NodeId, peerConfiguration: ConfigurationId | null): void {
-    const { configuration, host, rpc, replyTimeoutMs } = this.context;
+    const { configuration, host, rpc, replyTimeoutMs } = this.#context;
     const now = host.monotonic();
-    const sinceExchangeMs = now - (this.exchangedAt.get(from) ?? -Infinity);
+    const sinceExchangeMs = now - (this.#exchangedAt.get(from) ?? -Infinity);
     if (peerConfiguration === null || sinceExchangeMs < EXCHANGE_EVERY_MS * (configuration?.slowdown ?? 1)) return;
-    this.exchangedAt.set(from, now);
-    if (this.mayFollow(from, peerConfiguration))
+    this.#exchangedAt.set(from, now);
+    if (this.#mayFollow(from, peerConfiguration))
       rpc.ask(
         from,
         { what: 'configuration' },
@@ -63,15 +63,15 @@ export class CatchUp {
       );
     else if (configuration !== null && isNewer(configuration, peerConfiguration))
       rpc.announceConfiguration(from, configuration);
-    else this.verifyNewConfiguration();
+    else this.#verifyNewConfiguration();
   }
 
   /** Another node has sent a whole configuration. This node adopts it if it may, and otherwise asks its neighbours. */
   consider(from: NodeId, next: Configuration): void {
     // All neighbours send the same configuration, and hashing it takes a while. So the cheap check comes first.
-    if (isSameConfiguration(next, this.context.configuration) || next.hash !== configurationHash(next)) return;
-    if (this.mayFollow(from, next)) this.context.adopt(next);
-    else this.verifyNewConfiguration();
+    if (isSameConfiguration(next, this.#context.configuration) || next.hash !== configurationHash(next)) return;
+    if (this.#mayFollow(from, next)) this.#context.adopt(next);
+    else this.#verifyNewConfiguration();
   }
 
   /**
@@ -79,28 +79,29 @@ export class CatchUp {
    * a large class has links to only a few members, so it goes by those.
    */
   get trustedMembers(): readonly NodeId[] {
-    const { configuration, member, host } = this.context;
+    const { configuration, member, host } = this.#context;
     const members = configuration?.members.map(nodeIdIn) ?? [];
     const linked = members.filter((id) => host.neighbours().includes(id));
     const isNonVoting = member === null;
     return isNonVoting && linked.length >= 2 ? linked : members;
   }
 
-  private verifyNewConfiguration(): void {
-    if (this.state === 'verifying') return;
-    this.state = 'verifying';
-    const { context } = this;
+  #verifyNewConfiguration(): void {
+    if (this.#state === 'verifying') return;
+    this.#state = 'verifying';
+    const context = this.#context;
     const { configuration } = context;
-    context.host.after(this.verifyAfterMs * context.timeoutFactor, () => {
-      this.state = 'settled';
+    context.host.after(this.#verifyAfterMs * context.timeoutFactor, () => {
+      this.#state = 'settled';
       if (configuration !== context.configuration) return;
-      this.verifyAfterMs = Math.min(MAX_VERIFY_MS, 2 * this.verifyAfterMs);
+      this.#verifyAfterMs = Math.min(MAX_VERIFY_MS, 2 * this.#verifyAfterMs);
       context.askAllWhoLeads();
     });
   }
 
-  private mayFollow(from: NodeId, next: ConfigurationId): boolean {
-    const { context, takeover } = this;
+  #mayFollow(from: NodeId, next: ConfigurationId): boolean {
+    const context = this.#context;
+    const takeover = this.#takeover;
     const current = context.configuration;
     if (current === null) return true;
     const isLater = isNewer(next, current);
@@ -110,28 +111,28 @@ export class CatchUp {
       const isRequestedLeader = next.by.id === takeover.lastReElect?.by.id && context.leader === null;
       if (isRequestedLeader || takeover.isLeaderlessAfterRemoval || context.leaderlessMs >= FOLLOW_ANYBODY_AFTER_MS)
         return true;
-      if (from === context.state().leader || this.hasMajorityMovedTo(next.lineage, current)) return true;
+      if (from === context.state().leader || this.#hasMajorityMovedTo(next.lineage, current)) return true;
     }
     if (next.lineage === current.lineage) return false;
     const { self, neighbours } = context.host;
-    const lineages = [self, ...neighbours()].map((id) => this.reportedConfiguration(id)?.lineage ?? current.lineage);
+    const lineages = [self, ...neighbours()].map((id) => this.#reportedConfiguration(id)?.lineage ?? current.lineage);
     const countThere = lineages.filter((lineage) => lineage === next.lineage).length;
     const countHere = lineages.filter((lineage) => lineage === current.lineage).length;
     return countThere > countHere || (countThere === countHere && isLater);
   }
 
-  private hasMajorityMovedTo(lineage: string, current: ConfigurationId): boolean {
+  #hasMajorityMovedTo(lineage: string, current: ConfigurationId): boolean {
     const { trustedMembers } = this;
     const moved = trustedMembers.filter((id) => {
-      const peerConfiguration = this.reportedConfiguration(id);
+      const peerConfiguration = this.#reportedConfiguration(id);
       return peerConfiguration?.lineage === lineage && isLaterEpoch(peerConfiguration.epoch, current.epoch);
     });
     return moved.length >= majorityOf(trustedMembers.length);
   }
 
   /** Null if that node has no configuration, or hasn't been heard from lately. */
-  private reportedConfiguration(id: NodeId): ConfigurationId | null {
-    const { rpc, timeoutFactor } = this.context;
+  #reportedConfiguration(id: NodeId): ConfigurationId | null {
+    const { rpc, timeoutFactor } = this.#context;
     return rpc.silentMs(id) < STATUS_TTL_MS * timeoutFactor ? rpc.statusOf(id)!.configuration : null;
   }
 }

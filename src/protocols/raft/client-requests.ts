@@ -23,27 +23,27 @@ const LEASE_DRIFT_FACTOR = 1.125;
  * Invariant: while a write is proposed, a retry doesn't add it to this leader's log again.
  */
 export class ClientRequests {
-  private readonly context: RaftContext;
-  private readonly reconfiguration: Reconfiguration;
+  readonly #context: RaftContext;
+  readonly #reconfiguration: Reconfiguration;
   /** The writes that this leader has proposed and not yet answered, by client and number. */
-  private readonly pendingWrites = new Set<string>();
+  readonly #pendingWrites = new Set<string>();
   /** The open watches, by node and path. Each callback handles its request again. */
-  private readonly watches = new Map<string, () => void>();
+  readonly #watches = new Map<string, () => void>();
   /** The sequence number of the last `expire` operation, by which the leader ends a lease. */
-  private expiryCount = 0;
+  #expiryCount = 0;
 
   constructor(context: RaftContext, reconfiguration: Reconfiguration) {
-    this.context = context;
-    this.reconfiguration = reconfiguration;
+    this.#context = context;
+    this.#reconfiguration = reconfiguration;
   }
 
   /** This node has begun or ceased to lead, so it no longer knows what will become of its proposals. */
   forgetProposals(): void {
-    this.pendingWrites.clear();
+    this.#pendingWrites.clear();
   }
 
   handle(from: NodeId, message: RequestMessage, request: RequestOf<'command'>): void {
-    const { context } = this;
+    const context = this.#context;
     const { number, operation } = request;
     // A reply's `to` is the kind of request that it answers.
     const answer = (reply: StoreReply | null) =>
@@ -51,7 +51,7 @@ export class ClientRequests {
     // The leader derives the client's name from the sender, so that no node can act as another.
     const client = `${from}.${message.incarnation}`;
     const claimsOtherOwner = operation.kind === 'create' && operation.owner !== null && operation.owner !== client;
-    if (!this.reconfiguration.takesCommands || claimsOtherOwner || operation.kind === 'expire') return answer(null);
+    if (!this.#reconfiguration.takesCommands || claimsOtherOwner || operation.kind === 'expire') return answer(null);
 
     // A `look` is a read. If it names the version that the client already knows, it's a watch.
     if (operation.kind === 'look' && operation.known !== undefined) {
@@ -59,8 +59,8 @@ export class ClientRequests {
       if (hasChanged) return answer({ ok: true, value: null });
       // A node that still watches keeps asking, so a silent one has lost interest.
       const isInterested = context.rpc.silentMs(from) < STATUS_TTL_MS * context.timeoutFactor;
-      if (isInterested && this.watches.size < MAX_WATCHES)
-        this.watches.set(`${from} ${operation.path}`, () => this.handle(from, message, request));
+      if (isInterested && this.#watches.size < MAX_WATCHES)
+        this.#watches.set(`${from} ${operation.path}`, () => this.handle(from, message, request));
       return;
     }
 
@@ -69,27 +69,27 @@ export class ClientRequests {
     const earlierReply = context.tree.earlierReplyTo(command);
     if (earlierReply !== null) return answer(earlierReply);
     const key = `${client} ${number}`;
-    if (this.pendingWrites.has(key)) return;
-    if (!this.hasRoomInLog) return answer(null);
-    if (operation.kind !== 'look') this.pendingWrites.add(key);
+    if (this.#pendingWrites.has(key)) return;
+    if (!this.#hasRoomInLog) return answer(null);
+    if (operation.kind !== 'look') this.#pendingWrites.add(key);
     // `member` is this node's running Raft.
     context.member!.propose(command, (reply) => {
-      this.pendingWrites.delete(key);
+      this.#pendingWrites.delete(key);
       answer(reply);
     });
   }
 
   recheckWatches(): void {
-    const requests = [...this.watches.values()];
-    this.watches.clear();
+    const requests = [...this.#watches.values()];
+    this.#watches.clear();
     for (const handleAgain of requests) handleAgain();
   }
 
   /** An ephemeral path ends when its owner has restarted, or has been silent for longer than its lease. */
   expireLeases(): void {
-    const { context } = this;
+    const context = this.#context;
     const { tree, rpc, host, slowMotion } = context;
-    const { leadingSince } = this.reconfiguration;
+    const { leadingSince } = this.#reconfiguration;
     for (const [owner, leaseMs] of tree.leasesByOwner()) {
       const id = nodeIdIn(owner);
       // An owner is written `id.incarnation`.
@@ -98,15 +98,15 @@ export class ClientRequests {
       // then. Leases are stretched by `slowMotion`, the factor by which the teacher has slowed Raft down.
       const measuredMs = Math.min(rpc.silentMs(id), host.monotonic() - leadingSince) / slowMotion;
       const silentMs = hasRestarted ? Number.MAX_SAFE_INTEGER : Math.floor(measuredMs / LEASE_DRIFT_FACTOR);
-      if (silentMs < leaseMs || !this.hasRoomInLog) continue;
-      this.expiryCount += 1;
+      if (silentMs < leaseMs || !this.#hasRoomInLog) continue;
+      this.#expiryCount += 1;
       const client = `${host.self}.${host.incarnation}.expire`;
-      context.member!.propose({ client, number: this.expiryCount, operation: { kind: 'expire', owner, silentMs } });
+      context.member!.propose({ client, number: this.#expiryCount, operation: { kind: 'expire', owner, silentMs } });
     }
   }
 
   /** At `RECONFIGURE_AT_LENGTH` entries, the log takes no more commands, and the leader begins a new one. */
-  private get hasRoomInLog(): boolean {
-    return this.reconfiguration.takesCommands && this.context.member!.logLength < RECONFIGURE_AT_LENGTH;
+  get #hasRoomInLog(): boolean {
+    return this.#reconfiguration.takesCommands && this.#context.member!.logLength < RECONFIGURE_AT_LENGTH;
   }
 }

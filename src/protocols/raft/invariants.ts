@@ -132,28 +132,28 @@ interface ConfigurationRecord {
  * missing events cause no false alarm.
  */
 export class RaftInvariants {
-  private readonly configurations = new Map<string, ConfigurationRecord>();
-  private readonly maxClaims: number;
+  readonly #configurations = new Map<string, ConfigurationRecord>();
+  readonly #maxClaims: number;
 
   constructor(maxClaims = MAX_CLAIMS) {
-    this.maxClaims = maxClaims;
+    this.#maxClaims = maxClaims;
   }
 
   add(event: TraceEvent): readonly RaftViolation[] {
     const annotation = parseRaftAnnotation(event);
     if (annotation === null) return [];
-    const configuration = getOrCreate(this.configurations, annotation.configuration, MAX_CONFIGURATIONS, () => ({
+    const configuration = getOrCreate(this.#configurations, annotation.configuration, MAX_CONFIGURATIONS, () => ({
       claims: new Map(),
       members: new Map(),
     }));
     const history = getOrCreate(
       configuration.members,
       `${event.node}.${annotation.diskIncarnation}`,
-      this.maxClaims,
+      this.#maxClaims,
       () => new MemberHistory(),
     );
     const claimViolations = claimsOf(annotation).flatMap(({ rule, subject, value, describe }) => {
-      const first = getOrCreate(configuration.claims, `${rule} ${subject}`, this.maxClaims, () => ({
+      const first = getOrCreate(configuration.claims, `${rule} ${subject}`, this.#maxClaims, () => ({
         value,
         event,
         isDisputed: false,
@@ -178,42 +178,45 @@ function getOrCreate<Value>(map: Map<string, Value>, key: string, limit: number,
 
 /** What one member has reported, across restarts. The member has kept its disk, so it must never take that back. */
 class MemberHistory {
-  private lastEvent = { incarnation: 0, sequence: 0 };
+  #lastEvent = { incarnation: 0, sequence: 0 };
   /** Whether the member is still reporting the entries that it has found on its disk. */
-  private isStarting = true;
+  #isStarting = true;
   /** The index of the last entry that the member has found on its disk. Null if an event was missed. */
-  private lastIndexOnDisk: number | null = null;
-  private highestTerm: { readonly term: number; readonly event: TraceEvent } | null = null;
-  private highestCommit: { readonly index: number; readonly event: TraceEvent } | null = null;
+  #lastIndexOnDisk: number | null = null;
+  #highestTerm: { readonly term: number; readonly event: TraceEvent } | null = null;
+  #highestCommit: { readonly index: number; readonly event: TraceEvent } | null = null;
 
   /** Late events are ignored. */
   add(annotation: RaftAnnotation): RaftViolation[] {
     const { event } = annotation;
-    const { lastEvent, highestTerm, highestCommit } = this;
+    const lastEvent = this.#lastEvent;
+    const highestTerm = this.#highestTerm;
+    const highestCommit = this.#highestCommit;
     const isNewIncarnation = event.incarnation > lastEvent.incarnation;
     if (!isNewIncarnation && (event.incarnation < lastEvent.incarnation || event.sequence <= lastEvent.sequence))
       return [];
-    if (isNewIncarnation) this.isStarting = true;
-    if (isNewIncarnation || event.sequence !== lastEvent.sequence + 1) this.lastIndexOnDisk = null;
-    this.lastEvent = event;
-    const { isStarting, lastIndexOnDisk } = this;
+    if (isNewIncarnation) this.#isStarting = true;
+    if (isNewIncarnation || event.sequence !== lastEvent.sequence + 1) this.#lastIndexOnDisk = null;
+    this.#lastEvent = event;
+    const isStarting = this.#isStarting;
+    const lastIndexOnDisk = this.#lastIndexOnDisk;
     const retraction = (rule: RaftInvariant, before: TraceEvent, text: string) => [
       violation(rule, [before, event], (name) => `${name} ${text}`),
     ];
 
     if (annotation.kind === 'members') {
-      [this.isStarting, this.lastIndexOnDisk] = [true, annotation.entriesBefore];
+      [this.#isStarting, this.#lastIndexOnDisk] = [true, annotation.entriesBefore];
       return [];
     }
     if (annotation.kind === 'log') {
-      if (isStarting) this.lastIndexOnDisk = annotation.from - 1 === lastIndexOnDisk ? annotation.to : null;
+      if (isStarting) this.#lastIndexOnDisk = annotation.from - 1 === lastIndexOnDisk ? annotation.to : null;
       if (isStarting || highestCommit === null || annotation.from > highestCommit.index) return [];
       const text = `has replaced entry ${annotation.from}, after it had said that entry ${highestCommit.index} is committed`;
       return retraction('the committed stays', highestCommit.event, text);
     }
-    this.isStarting = false;
+    this.#isStarting = false;
     if (annotation.kind === 'committed' && annotation.index > (highestCommit?.index ?? 0))
-      this.highestCommit = annotation;
+      this.#highestCommit = annotation;
     // A member reports its first role after all entries that it has found on its disk, so its log is known by now.
     if (
       annotation.kind === 'role' &&
@@ -227,7 +230,7 @@ class MemberHistory {
     }
     // A learner has no vote, and only repeats the terms that it hears. So its term may fall.
     if (annotation.kind !== 'vote' && (annotation.kind !== 'role' || annotation.role === 'learner')) return [];
-    if (highestTerm === null || annotation.term > highestTerm.term) this.highestTerm = annotation;
+    if (highestTerm === null || annotation.term > highestTerm.term) this.#highestTerm = annotation;
     if (highestTerm === null || annotation.term >= highestTerm.term) return [];
     return retraction(
       'terms do not fall',

@@ -134,91 +134,95 @@ export class RaftMember {
   leader: NodeId | null = null;
   term = 0;
   lastApplied = 0;
-  private readonly options: RaftMemberOptions;
+  readonly #options: RaftMemberOptions;
   /** Stored with each log entry, to tell it from the entries of earlier configurations. */
-  private readonly configurationKey: string;
-  private readonly members: readonly NodeId[];
+  readonly #configurationKey: string;
+  readonly #members: readonly NodeId[];
   /** How many log entries all earlier configurations had. Indexes in the trace count them too. */
-  private readonly entriesBefore: number;
+  readonly #entriesBefore: number;
   /** The running Raft: its `start`, and a handler for each type of message. */
-  private handlers!: Player;
-  private persisted: Persisted = { term: 0, votedFor: null, log: [] };
+  #handlers!: Player;
+  #persisted: Persisted = { term: 0, votedFor: null, log: [] };
   /** For each entry, a hash of the log up to that entry. */
-  private digests: number[] = [];
-  private leaderContactAt: Milliseconds;
+  #digests: number[] = [];
+  #leaderContactAt: Milliseconds;
   /** The last term that had a leader, as far as this member knows. */
-  private lastTermWithLeader = 0;
+  #lastTermWithLeader = 0;
   /** When each member last replied to this one. */
-  private readonly repliedAt = new Map<NodeId, Milliseconds>();
+  readonly #repliedAt = new Map<NodeId, Milliseconds>();
   /** The tree's reply to each open proposal of this node, by `client/number`. Null until the entry is applied. */
-  private readonly replies = new Map<string, StoreReply | null>();
-  private proposalCount = 0;
-  private isStopped = false;
+  readonly #replies = new Map<string, StoreReply | null>();
+  #proposalCount = 0;
+  #isStopped = false;
 
   /** @param isFirstLeader whether this node stands for election at once, without waiting for a timeout */
   constructor(configuration: Configuration, options: RaftMemberOptions, isFirstLeader: boolean) {
-    this.options = options;
-    this.configurationKey = `${configurationNameOf(configuration)} ${configuration.hash}`;
-    this.members = configuration.members.map(nodeIdIn);
-    this.entriesBefore = configuration.entriesBefore;
-    this.leaderContactAt = this.now;
-    this.load(configuration.term);
-    this.lastTermWithLeader = this.term;
-    this.handlers = options.raft(this.makeHost(isFirstLeader));
+    this.#options = options;
+    this.#configurationKey = `${configurationNameOf(configuration)} ${configuration.hash}`;
+    this.#members = configuration.members.map(nodeIdIn);
+    this.#entriesBefore = configuration.entriesBefore;
+    this.#leaderContactAt = this.#now;
+    this.#load(configuration.term);
+    this.#lastTermWithLeader = this.term;
+    this.#handlers = options.raft(this.#makeHost(isFirstLeader));
   }
 
   start(): void {
-    this.handlers.start?.();
+    this.#handlers.start?.();
   }
 
   stop(): void {
-    this.isStopped = true;
+    this.#isStopped = true;
   }
 
   get logLength(): number {
-    return this.persisted.log.length;
+    return this.#persisted.log.length;
   }
 
   /** The commands in the log that this member hasn't applied. Some of them may be committed without its knowledge. */
   unappliedCommands(): StoreCommand[] {
-    return this.persisted.log.slice(this.lastApplied).flatMap((entry) => commandIn(entry) ?? []);
+    return this.#persisted.log.slice(this.lastApplied).flatMap((entry) => commandIn(entry) ?? []);
   }
 
   /** The applied commands after this index, for a non-voting node. Null stands for an entry that is no command. */
   committedAfter(index: number): (StoreCommand | null)[] {
-    return this.persisted.log.slice(index, Math.min(this.lastApplied, index + MAX_ENTRIES)).map(commandIn);
+    return this.#persisted.log.slice(index, Math.min(this.lastApplied, index + MAX_ENTRIES)).map(commandIn);
   }
 
   /** Whether this member leads, and a majority still answers it. */
   get isLeaderWithQuorum(): boolean {
     if (this.role !== 'leader') return false;
-    const since = this.now - CHECK_QUORUM_MS * this.options.timeoutFactor();
-    const responsive = this.members.filter((id) => id === this.self || (this.repliedAt.get(id) ?? -Infinity) > since);
-    return responsive.length > this.members.length / 2;
+    const since = this.#now - CHECK_QUORUM_MS * this.#options.timeoutFactor();
+    const responsive = this.#members.filter(
+      (id) => id === this.#self || (this.#repliedAt.get(id) ?? -Infinity) > since,
+    );
+    return responsive.length > this.#members.length / 2;
   }
 
   /** The leader, if this node has heard from it so recently that nobody else can have been elected. */
   get recentLeader(): NodeId | null {
-    if (this.role === 'leader') return this.isLeaderWithQuorum ? this.self : null;
-    return this.now - this.leaderContactAt < LEADER_STICKINESS_MS * this.options.timeoutFactor() ? this.leader : null;
+    if (this.role === 'leader') return this.isLeaderWithQuorum ? this.#self : null;
+    return this.#now - this.#leaderContactAt < LEADER_STICKINESS_MS * this.#options.timeoutFactor()
+      ? this.leader
+      : null;
   }
 
   get leaderlessMs(): Milliseconds {
-    return this.isLeaderWithQuorum ? 0 : this.now - this.leaderContactAt;
+    return this.isLeaderWithQuorum ? 0 : this.#now - this.#leaderContactAt;
   }
 
   handleRequest(from: NodeId, request: RequestOf<'vote' | 'append'>, answer: (answer: RaftReply) => void): void {
     // `what` is the kind of request, which the reply repeats as `to`.
     const { what, ...body } = request;
     const { term } = body;
-    if (!this.isCredibleTerm(term) || (request.what === 'append' && !isWithinLimits(request))) return;
+    if (!this.#isCredibleTerm(term) || (request.what === 'append' && !isWithinLimits(request))) return;
     if (what === 'vote' && term > this.term && this.recentLeader !== null) return;
     const reply = (result: Messages['vote' | 'append'][1]) => {
-      if (this.isStopped) return;
-      if (what === 'append' && result.term === term && from !== this.self) this.follow(from);
+      if (this.#isStopped) return;
+      if (what === 'append' && result.term === term && from !== this.#self) this.#follow(from);
       answer({ to: what, ...result });
     };
-    this.handlers[what]?.(from, body as never, reply);
+    this.#handlers[what]?.(from, body as never, reply);
   }
 
   /**
@@ -226,65 +230,65 @@ export class RaftMember {
    * effect, or if its outcome is unknown.
    */
   propose(command: StoreCommand | StopSign | null, onEnd: (reply: StoreReply | null) => void = () => {}): void {
-    const client = `${this.self}.${this.options.host.incarnation}`;
-    const number = (this.proposalCount += 1);
+    const client = `${this.#self}.${this.#options.host.incarnation}`;
+    const number = (this.#proposalCount += 1);
     const key = `${client}/${number}`;
-    this.replies.set(key, null);
+    this.#replies.set(key, null);
     // A Raft only knows the simple commands of `contract.ts`, so the real one travels as JSON in the value of a `put`.
     const putCommand: Command = { client, number, does: 'put', key: '', value: JSON.stringify(command) };
-    this.handlers.command?.(this.self, putCommand, ({ done }) => {
-      const reply = done ? (this.replies.get(key) ?? null) : null;
-      this.replies.delete(key);
+    this.#handlers.command?.(this.#self, putCommand, ({ done }) => {
+      const reply = done ? (this.#replies.get(key) ?? null) : null;
+      this.#replies.delete(key);
       onEnd(reply);
     });
   }
 
-  private get self(): NodeId {
-    return this.options.host.self;
+  get #self(): NodeId {
+    return this.#options.host.self;
   }
 
-  private get now(): Milliseconds {
-    return this.options.host.monotonic();
+  get #now(): Milliseconds {
+    return this.#options.host.monotonic();
   }
 
-  private isCredibleTerm(term: number): boolean {
+  #isCredibleTerm(term: number): boolean {
     return term <= this.term + MAX_TERM_JUMP;
   }
 
-  private follow(leader: NodeId): void {
-    this.lastTermWithLeader = this.term;
+  #follow(leader: NodeId): void {
+    this.#lastTermWithLeader = this.term;
     this.role = 'follower';
     this.leader = leader;
-    this.leaderContactAt = this.now;
+    this.#leaderContactAt = this.#now;
   }
 
-  private makeHost(isFirstLeader: boolean): Host {
-    const { host, timeoutFactor } = this.options;
-    const { members } = this;
+  #makeHost(isFirstLeader: boolean): Host {
+    const { host, timeoutFactor } = this.#options;
+    const members = this.#members;
     return {
       self: host.self,
       group: members,
       others: members.filter((id) => id !== host.self),
-      persisted: this.persisted,
-      persist: (changes) => this.isStopped || this.persist({ ...this.persisted, ...changes }),
+      persisted: this.#persisted,
+      persist: (changes) => this.#isStopped || this.#persist({ ...this.#persisted, ...changes }),
       random: () => host.random(),
       monotonic: () => host.monotonic(),
       after: (delayMs, callback) => {
         // The first leader's first timer is its election timeout, which fires at once.
         const waitMs = isFirstLeader ? 0 : delayMs * timeoutFactor();
-        const extraMs = isFirstLeader ? 0 : this.extraTimeoutMs(delayMs);
+        const extraMs = isFirstLeader ? 0 : this.#extraTimeoutMs(delayMs);
         isFirstLeader = false;
-        return this.setTimer(waitMs, extraMs, callback);
+        return this.#setTimer(waitMs, extraMs, callback);
       },
-      ask: this.ask,
+      ask: this.#ask,
       report: ({ leads, applied }) => {
-        if (this.isStopped) return;
-        if (applied !== undefined) this.applyEntry(applied);
+        if (this.#isStopped) return;
+        if (applied !== undefined) this.#applyEntry(applied);
         if (leads === undefined) return;
         this.role = leads ? 'leader' : 'follower';
         this.leader = leads ? host.self : null;
-        if (leads) this.lastTermWithLeader = this.term;
-        this.options.onLeadershipChange(leads);
+        if (leads) this.#lastTermWithLeader = this.term;
+        this.#options.onLeadershipChange(leads);
       },
     };
   }
@@ -293,9 +297,9 @@ export class RaftMember {
    * How much longer than `delayMs` an election timeout lasts: exponential backoff after elections that nobody has won,
    * plus the grace period of a busy machine.
    */
-  private extraTimeoutMs(delayMs: Milliseconds): Milliseconds {
-    const { timeoutFactor, graceMs } = this.options;
-    const failedElections = Math.max(0, this.term - this.lastTermWithLeader - 1);
+  #extraTimeoutMs(delayMs: Milliseconds): Milliseconds {
+    const { timeoutFactor, graceMs } = this.#options;
+    const failedElections = Math.max(0, this.term - this.#lastTermWithLeader - 1);
     const backoffMs = delayMs * timeoutFactor() * (2 ** Math.min(failedElections, MAX_DOUBLINGS) - 1);
     return backoffMs + graceMs() * Math.min(1, delayMs / FULL_GRACE_TIMEOUT_MS);
   }
@@ -305,11 +309,11 @@ export class RaftMember {
    * heartbeats, which must be on time, and any other node's lead to an election. A Raft may set a timer just before it
    * reports that it leads, so the role is checked again when the time is up.
    */
-  private setTimer(waitMs: Milliseconds, extraMs: Milliseconds, callback: () => void): Cancel {
-    const { host, annotations } = this.options;
+  #setTimer(waitMs: Milliseconds, extraMs: Milliseconds, callback: () => void): Cancel {
+    const { host, annotations } = this.#options;
     const wasLeaderAtStart = this.role === 'leader';
     const fire = () => {
-      if (this.isStopped) return;
+      if (this.#isStopped) return;
       callback();
       annotations.roleMayHaveChanged();
     };
@@ -320,34 +324,34 @@ export class RaftMember {
     return () => cancel();
   }
 
-  private readonly ask: Host['ask'] = (to, type, body, onAnswer) => {
-    if (this.isStopped) return;
-    const { rpc, timeoutFactor } = this.options;
+  readonly #ask: Host['ask'] = (to, type, body, onAnswer) => {
+    if (this.#isStopped) return;
+    const { rpc, timeoutFactor } = this.#options;
     const request = { what: type, ...body } as RequestOf<'vote' | 'append'>;
     const onReply = ({ term, yes }: Messages['vote' | 'append'][1]) => {
-      if (this.isStopped || !this.isCredibleTerm(term)) return;
-      if (term <= this.term) this.repliedAt.set(to, this.now);
+      if (this.#isStopped || !this.#isCredibleTerm(term)) return;
+      if (term <= this.term) this.#repliedAt.set(to, this.#now);
       onAnswer({ term, yes });
     };
     // A message with too many entries would fail its schema, and the others would stop listening to this node.
     if (request.what === 'append' && request.entries.length > MAX_ENTRIES) return;
-    if (type === 'vote') this.becameCandidate(body.term);
+    if (type === 'vote') this.#becameCandidate(body.term);
     rpc.ask(to, request, onReply, RPC_TIMEOUT_MS * timeoutFactor());
   };
 
-  private becameCandidate(term: number): void {
+  #becameCandidate(term: number): void {
     // A student's Raft may go on asking for votes when the election is decided.
     if (term < this.term || (term === this.term && this.leader !== null)) return;
     [this.role, this.leader] = ['candidate', null];
   }
 
-  private applyEntry(index: number): void {
-    const { tree, annotations, onStopSign } = this.options;
-    const entry = this.persisted.log[index - 1];
+  #applyEntry(index: number): void {
+    const { tree, annotations, onStopSign } = this.#options;
+    const entry = this.#persisted.log[index - 1];
     // A student's Raft may be faulty, and skip an entry or apply one that it doesn't have.
     if (entry === undefined || index !== this.lastApplied + 1)
       throw new Error(
-        `It applied entry ${index}, but had ${this.persisted.log.length} in its log, and ${this.lastApplied} applied.`,
+        `It applied entry ${index}, but had ${this.#persisted.log.length} in its log, and ${this.lastApplied} applied.`,
       );
     const { term, command } = entry;
     this.lastApplied = index;
@@ -355,10 +359,10 @@ export class RaftMember {
     if (content !== null && 'operation' in content) {
       const reply = tree.apply(content);
       const key = `${command.client}/${command.number}`;
-      if (this.replies.has(key)) this.replies.set(key, reply);
+      if (this.#replies.has(key)) this.#replies.set(key, reply);
     }
-    const globalIndex = this.entriesBefore + index;
-    annotations.add('committed', { index: globalIndex, term, digest: this.digests[index - 1]! });
+    const globalIndex = this.#entriesBefore + index;
+    annotations.add('committed', { index: globalIndex, term, digest: this.#digests[index - 1]! });
     annotations.add('applied', { index: globalIndex, state: tree.digest });
     if (content !== null && 'next' in content) onStopSign(content, term);
   }
@@ -370,54 +374,54 @@ export class RaftMember {
    *
    * @param term the term that the configuration starts from, which counts if no vote is stored
    */
-  private load(term: number): void {
-    const { disk } = this.options.host;
+  #load(term: number): void {
+    const { disk } = this.#options.host;
     const log: Entry[] = [];
     // Further entries are of an earlier configuration. They get overwritten, because deleting a long log is too slow.
     for (;;) {
       const stored = disk.get(`e${log.length + 1}`) as unknown as StoredEntry | undefined;
-      if (stored?.configuration !== this.configurationKey) break;
+      if (stored?.configuration !== this.#configurationKey) break;
       log.push(stored.entry);
     }
     const vote = (disk.get('vote') as Pick<Persisted, 'term' | 'votedFor'> | undefined) ?? { term, votedFor: null };
-    this.recordLog(log, 0);
-    this.persisted = { ...vote, log };
+    this.#recordLog(log, 0);
+    this.#persisted = { ...vote, log };
     this.term = vote.term;
   }
 
-  private persist({ term, votedFor, log }: Persisted): void {
-    const { persisted } = this;
-    const { disk } = this.options.host;
+  #persist({ term, votedFor, log }: Persisted): void {
+    const persisted = this.#persisted;
+    const { disk } = this.#options.host;
     const firstDifference = log.findIndex((entry, i) => entry !== persisted.log[i]);
     const start = firstDifference === -1 ? log.length : firstDifference;
     // Only a student's Raft can fail these checks. It's stopped, and nothing is saved.
-    if (!this.isCredibleTerm(term)) throw new Error(`It jumped from term ${this.term} to term ${term}.`);
+    if (!this.#isCredibleTerm(term)) throw new Error(`It jumped from term ${this.term} to term ${term}.`);
     if (!isWithinLimits({ term: term + MAX_TERM_JUMP, prevIndex: start, entries: log.slice(start) }))
       throw new Error('It saved a log that is too long, or an entry that is too large or from a future term.');
-    if (start < this.lastApplied) this.options.onDiverged();
+    if (start < this.lastApplied) this.#options.onDiverged();
     for (let i = log.length; i < persisted.log.length; i++) disk.delete(`e${i + 1}`);
     for (let i = start; i < log.length; i++)
-      disk.put(`e${i + 1}`, { configuration: this.configurationKey, entry: log[i] as unknown as Json });
+      disk.put(`e${i + 1}`, { configuration: this.#configurationKey, entry: log[i] as unknown as Json });
     if (term !== persisted.term || votedFor !== persisted.votedFor) {
       disk.put('vote', { term, votedFor });
-      if (votedFor !== null) this.options.annotations.add('vote', { term, for: votedFor });
+      if (votedFor !== null) this.#options.annotations.add('vote', { term, for: votedFor });
     }
     if (term !== persisted.term) [this.role, this.leader] = ['follower', null];
     this.term = term;
-    this.persisted = { term, votedFor, log: [...log] };
-    if (start < log.length || log.length < persisted.log.length) this.recordLog(log, start);
+    this.#persisted = { term, votedFor, log: [...log] };
+    if (start < log.length || log.length < persisted.log.length) this.#recordLog(log, start);
   }
 
   /** Updates the digests from `log[start]` on, and records those entries in the trace: one event for each term. */
-  private recordLog(log: readonly Entry[], start: number): void {
-    this.digests.length = start;
+  #recordLog(log: readonly Entry[], start: number): void {
+    this.#digests.length = start;
     for (const { term, command } of log.slice(start))
-      this.digests.push(checksumOf([this.digests.at(-1) ?? 0, term, command.value]));
+      this.#digests.push(checksumOf([this.#digests.at(-1) ?? 0, term, command.value]));
     for (let from = start + 1, to = from; from <= log.length; from = to) {
       const { term } = log[from - 1]!;
       while (log[to - 1]?.term === term) to += 1;
-      const [first, last] = [from, to - 1].map((index) => this.entriesBefore + index);
-      this.options.annotations.add('log', { from: first!, to: last!, term, digest: this.digests[to - 2]! });
+      const [first, last] = [from, to - 1].map((index) => this.#entriesBefore + index);
+      this.#options.annotations.add('log', { from: first!, to: last!, term, digest: this.#digests[to - 2]! });
     }
   }
 }

@@ -101,45 +101,45 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
   /** The grace period: extra time that this node gives others while its own timers fire late. */
   graceMs: Milliseconds = 0;
 
-  private readonly bootstrap = new Bootstrap(this);
+  readonly #bootstrap = new Bootstrap(this);
   /** Makes this node the leader when somebody asks it to take over. */
-  private readonly takeover = new Takeover(this, this.bootstrap);
-  private readonly catchUp = new CatchUp(this, this.takeover);
-  private readonly reconfiguration = new Reconfiguration(this);
-  private readonly requests = new ClientRequests(this, this.reconfiguration);
+  readonly #takeover = new Takeover(this, this.#bootstrap);
+  readonly #catchUp = new CatchUp(this, this.#takeover);
+  readonly #reconfiguration = new Reconfiguration(this);
+  readonly #requests = new ClientRequests(this, this.#reconfiguration);
   /** Null exactly if `configuration` is null. */
-  private learner: Learner | null = null;
-  private raft: Raft = builtInRaft;
+  #learner: Learner | null = null;
+  #raft: Raft = builtInRaft;
   /** The incarnation in which this node's disk was new. It's 0 until the node has started. */
-  private diskIncarnation = 0;
-  private tickCount = 0;
+  #diskIncarnation = 0;
+  #tickCount = 0;
 
   constructor(host: Host<RaftWireMessage>, tree: Tree) {
     this.host = host;
     this.tree = tree;
     this.annotations = new RaftAnnotations(host, () => ({
       configuration: this.configuration,
-      diskIncarnation: this.diskIncarnation,
+      diskIncarnation: this.#diskIncarnation,
       state: this.state(),
     }));
     const ownStatus = () => ({
       configuration: configurationIdOf(this.configuration),
-      diskIncarnation: this.diskIncarnation,
+      diskIncarnation: this.#diskIncarnation,
       incarnation: host.incarnation,
       mayStop: this.maySuspend(),
     });
     const isLivingMember = (id: NodeId) => this.members.includes(id) && !this.isDead(id);
     this.rpc = new Rpc(host, ownStatus, (from, message) => this.receive(from, message), isLivingMember);
-    tree.listeners.push(() => this.requests.recheckWatches());
+    tree.listeners.push(() => this.#requests.recheckWatches());
   }
 
   start(): void {
     const { disk, incarnation } = this.host;
-    this.diskIncarnation = (disk.get('diskIncarnation') as number | undefined) ?? incarnation;
-    if (this.diskIncarnation === incarnation) disk.put('diskIncarnation', incarnation);
+    this.#diskIncarnation = (disk.get('diskIncarnation') as number | undefined) ?? incarnation;
+    if (this.#diskIncarnation === incarnation) disk.put('diskIncarnation', incarnation);
     const saved = v.safeParse(configurationSchema, disk.get('configuration'));
     if (saved.success) this.enter(saved.output);
-    this.tick();
+    this.#tick();
   }
 
   stop(): void {
@@ -150,18 +150,18 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
 
   /** Applies the teacher's options. The node that `election` names is to lead next. */
   setOptions({ election, electionSlowness }: ElectionOptions): void {
-    this.takeover.lastReElect = election;
+    this.#takeover.lastReElect = election;
     const hasNewSpeed = this.slowMotion !== electionSlowness;
     this.slowMotion = electionSlowness;
     // Timers that already run would go on at the old speed.
     if (hasNewSpeed) this.stepDown();
     // Before `start`, there is nothing to act on yet.
-    if (this.diskIncarnation > 0) this.takeover.advance();
+    if (this.#diskIncarnation > 0) this.#takeover.advance();
   }
 
   /** Somebody wants this node to take over. It asks to lead the next configuration, or founds one if nobody leads. */
   elect(): void {
-    this.takeover.requestLeadership();
+    this.#takeover.requestLeadership();
   }
 
   /**
@@ -171,17 +171,17 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
    * @param others the other nodes that are still in the room
    */
   afterRemoval(others: readonly NodeId[]): void {
-    this.takeover.afterRemoval(others);
+    this.#takeover.afterRemoval(others);
   }
 
   /** Runs `call` once the node is in a configuration. @returns false if too many calls are waiting already */
   whenConfigured(call: () => void): boolean {
-    return this.bootstrap.whenConfigured(call);
+    return this.#bootstrap.whenConfigured(call);
   }
 
   /** Switches to a student's Raft, or back to the built-in one. Both have the same messages and disk format. */
   useRaft(raft: Raft = builtInRaft): void {
-    this.raft = raft;
+    this.#raft = raft;
     this.stepDown();
   }
 
@@ -208,11 +208,11 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
 
   get leader(): NodeId | null {
     if (this.member !== null) return this.member.recentLeader;
-    return this.learner?.state === 'following' ? this.learner.lastKnownLeader : null;
+    return this.#learner?.state === 'following' ? this.#learner.lastKnownLeader : null;
   }
 
   get leaderlessMs(): Milliseconds {
-    return (this.member?.leaderlessMs ?? this.learner?.silentMs ?? Infinity) / this.timeoutFactor;
+    return (this.member?.leaderlessMs ?? this.#learner?.silentMs ?? Infinity) / this.timeoutFactor;
   }
 
   get timeoutFactor(): number {
@@ -224,7 +224,8 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
   }
 
   state(): ElectionState {
-    const { member, learner } = this;
+    const { member } = this;
+    const learner = this.#learner;
     if (learner === null) return { algorithm: null, role: 'follower', leader: null, term: 0 };
     if (member === null)
       return { algorithm: 'raft', role: 'learner', leader: learner.lastKnownLeader, term: learner.term };
@@ -241,7 +242,7 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
     const { host, configuration, tree, member } = this;
     // Apply the uncommitted commands too, because the lost majority may have committed them.
     for (const command of member?.unappliedCommands() ?? []) tree.apply(command);
-    this.reconfiguration.wasPreviousLeader = false;
+    this.#reconfiguration.wasPreviousLeader = false;
     const by = { id: host.self, incarnation: host.incarnation };
     const epoch = nextEpoch(configuration?.epoch ?? 0);
     const next = withHash({
@@ -250,19 +251,19 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
       lineage: configurationNameOf({ epoch, by }),
       term: carryOver(this.state().term + 1),
       entriesBefore: carryOver((configuration?.entriesBefore ?? 0) + (member?.logLength ?? 0)),
-      members: this.reconfiguration.chooseMembers(maxSilenceMs),
+      members: this.#reconfiguration.chooseMembers(maxSilenceMs),
       slowdown: this.slowdownForClassSize(),
       state: tree.snapshot(),
     });
-    this.moveTo(next, { shouldAnnounce: true });
+    this.#moveTo(next, { shouldAnnounce: true });
   }
 
   /** Every member that applies the stop sign works out the same successor. */
-  private enterSuccessor({ next: members, by, slowdown, newLineage }: StopSign, lastTerm: number): void {
+  #enterSuccessor({ next: members, by, slowdown, newLineage }: StopSign, lastTerm: number): void {
     const stopped = this.configuration!;
     const member = this.member!;
     const wasLeader = member.role === 'leader';
-    this.reconfiguration.wasPreviousLeader = wasLeader;
+    this.#reconfiguration.wasPreviousLeader = wasLeader;
     const epoch = nextEpoch(stopped.epoch);
     const next = withHash({
       epoch,
@@ -274,57 +275,59 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
       slowdown,
       state: this.tree.snapshot(),
     });
-    this.moveTo(next, { shouldAnnounce: wasLeader || by.id === this.host.self });
+    this.#moveTo(next, { shouldAnnounce: wasLeader || by.id === this.host.self });
   }
 
   adopt(next: Configuration): void {
-    this.moveTo(next, { shouldAnnounce: false });
+    this.#moveTo(next, { shouldAnnounce: false });
   }
 
-  private moveTo(next: Configuration, { shouldAnnounce }: { readonly shouldAnnounce: boolean }): void {
+  #moveTo(next: Configuration, { shouldAnnounce }: { readonly shouldAnnounce: boolean }): void {
     const { disk, self, neighbours } = this.host;
     disk.delete('vote');
     if (this.member !== null) {
       const { lineage, epoch } = this.configuration!;
-      const others = this.lastEpochs.filter(([other]) => other !== lineage);
+      const others = this.#lastEpochs.filter(([other]) => other !== lineage);
       disk.put('left', [...others.slice(1 - MAX_REMEMBERED_LINEAGES), [lineage, epoch]]);
     }
     disk.put('configuration', next as unknown as Json);
     this.enter(next, next.by.id === self);
     if (shouldAnnounce) for (const id of neighbours()) this.rpc.announceConfiguration(id, next);
-    this.bootstrap.finish();
+    this.#bootstrap.finish();
   }
 
-  private get lastEpochs(): LastEpochs {
+  get #lastEpochs(): LastEpochs {
     return (this.host.disk.get('left') as LastEpochs | undefined) ?? [];
   }
 
   /** @param isFirstLeader whether this node is to lead first, in which case it stands for election at once */
-  private enter(configuration: Configuration, isFirstLeader = false): void {
+  enter(configuration: Configuration, isFirstLeader = false): void {
     const { host, tree, annotations } = this;
     const { epoch, lineage, by, members, entriesBefore, term } = configuration;
     this.member?.stop();
     this.member = null;
     this.configuration = configuration;
     this.configurationEnteredAt = host.monotonic();
-    this.learner = new Learner(this, configuration);
-    this.reconfiguration.stopLeading();
-    this.catchUp.resetBackoff();
-    if (by.id === host.self) this.takeover.state = 'idle';
+    this.#learner = new Learner(this, configuration);
+    this.#reconfiguration.stopLeading();
+    this.#catchUp.resetBackoff();
+    if (by.id === host.self) this.#takeover.state = 'idle';
     tree.restore(configuration.state);
     host.record('election', { algorithm: 'raft', epoch, by: by.id, incarnation: by.incarnation });
     annotations.add('snapshot', { index: entriesBefore, term });
-    const hasLeft = this.lastEpochs.some(([other, lastEpoch]) => other === lineage && !isLaterEpoch(epoch, lastEpoch));
-    if (members.includes(memberName(host.self, this.diskIncarnation)) && !hasLeft) {
+    const hasLeft = this.#lastEpochs.some(([other, lastEpoch]) => other === lineage && !isLaterEpoch(epoch, lastEpoch));
+    if (members.includes(memberName(host.self, this.#diskIncarnation)) && !hasLeft) {
       annotations.add('members', { voters: members.map(nodeIdIn).join(' '), learners: 0, entriesBefore });
-      this.member = new RaftMember(configuration, this.memberOptions(isFirstLeader), isFirstLeader);
+      this.member = new RaftMember(configuration, this.#memberOptions(isFirstLeader), isFirstLeader);
     }
     annotations.roleMayHaveChanged();
     this.member?.start();
   }
 
-  private memberOptions(isFirstLeader: boolean): RaftMemberOptions {
-    const { host, rpc, tree, annotations, raft, reconfiguration } = this;
+  #memberOptions(isFirstLeader: boolean): RaftMemberOptions {
+    const { host, rpc, tree, annotations } = this;
+    const raft = this.#raft;
+    const reconfiguration = this.#reconfiguration;
     return {
       host,
       rpc,
@@ -333,9 +336,9 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
       raft,
       timeoutFactor: () => this.timeoutFactor,
       graceMs: () => this.graceMs,
-      onStopSign: (stopSign, term) => this.enterSuccessor(stopSign, term),
+      onStopSign: (stopSign, term) => this.#enterSuccessor(stopSign, term),
       onLeadershipChange: (leads) => {
-        this.requests.forgetProposals();
+        this.#requests.forgetProposals();
         if (leads) reconfiguration.startLeading(isFirstLeader);
         else reconfiguration.stopLeading();
       },
@@ -353,16 +356,16 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
     // A `pass` is a relayed message, a `begin` announces a configuration, and an `ask` is a request.
     if (message.type === 'pass') return this.rpc.receiveRelayed(from, message);
     this.rpc.noteMessage(from, message);
-    if (message.type === 'begin') this.catchUp.consider(from, message.next);
+    if (message.type === 'begin') this.#catchUp.consider(from, message.next);
     else if (!isSameConfiguration(message.configuration, this.configuration))
-      this.catchUp.compareWith(from, message.configuration);
-    if (message.type === 'ask') this.answer(from, message);
+      this.#catchUp.compareWith(from, message.configuration);
+    if (message.type === 'ask') this.#answer(from, message);
     this.annotations.roleMayHaveChanged();
   }
 
-  private answer(from: NodeId, message: RequestMessage): void {
+  #answer(from: NodeId, message: RequestMessage): void {
     const { configuration, member, leader } = this;
-    const { takesCommands } = this.reconfiguration;
+    const { takesCommands } = this.#reconfiguration;
     const request = message.question;
     const reply = (answer: RaftReply) => this.rpc.answer(from, message, answer);
     switch (request.what) {
@@ -375,13 +378,13 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
           member?.handleRequest(from, request, reply);
         return;
       case 'command':
-        return this.requests.handle(from, message, request);
+        return this.#requests.handle(from, message, request);
       case 'who': {
-        if (request.wants === 'a configuration' && this.founders()?.includes(this.host.self)) this.bootstrap.start();
+        if (request.wants === 'a configuration' && this.founders()?.includes(this.host.self)) this.#bootstrap.start();
         const commands = member?.committedAfter(request.applied) ?? [];
         reply({ to: 'who', leader, term: this.state().term, leads: takesCommands, commands });
         if (request.wants === 'to lead' && takesCommands)
-          this.reconfiguration.proposeStopSignIfNeeded(undefined, { id: from, incarnation: message.incarnation });
+          this.#reconfiguration.proposeStopSignIfNeeded(undefined, { id: from, incarnation: message.incarnation });
         return;
       }
       case 'configuration':
@@ -396,27 +399,27 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
    * has heard from this node since then
    */
   askWhoLeads(id: NodeId, onLeads?: (since: Milliseconds) => void): void {
-    const { learner } = this;
+    const learner = this.#learner;
     const askedAt = this.host.monotonic();
     const applied = (this.member ?? learner)?.lastApplied ?? 0;
     const onAnswer = (answer: ReplyTo<'who'>) => {
-      if (learner === null) return this.bootstrap.foundIfDue();
-      if (learner !== this.learner || !learner.isCredible(id, answer)) return;
+      if (learner === null) return this.#bootstrap.foundIfDue();
+      if (learner !== this.#learner || !learner.isCredible(id, answer)) return;
       if (answer.leads) onLeads?.(askedAt);
       learner.accept(answer, applied);
     };
-    this.rpc.ask(id, { what: 'who', applied, wants: this.whoPurpose() }, onAnswer, this.replyTimeoutMs);
+    this.rpc.ask(id, { what: 'who', applied, wants: this.#whoPurpose() }, onAnswer, this.replyTimeoutMs);
   }
 
-  private whoPurpose(): RequestOf<'who'>['wants'] {
+  #whoPurpose(): RequestOf<'who'>['wants'] {
     // A node that wants to lead needs a configuration first, so that request takes precedence.
-    if (this.bootstrap.isSeeking) return 'a configuration';
-    return this.takeover.state === 'idle' ? 'to know' : 'to lead';
+    if (this.#bootstrap.isSeeking) return 'a configuration';
+    return this.#takeover.state === 'idle' ? 'to know' : 'to lead';
   }
 
   askAllWhoLeads(): void {
     const { self, neighbours } = this.host;
-    const ids = new Set([...neighbours(), ...this.catchUp.trustedMembers, this.state().leader ?? self]);
+    const ids = new Set([...neighbours(), ...this.#catchUp.trustedMembers, this.state().leader ?? self]);
     for (const id of ids) if (id !== self) this.askWhoLeads(id);
   }
 
@@ -426,18 +429,22 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
 
   // Periodic work
 
-  private tick(): void {
-    const { host, leader, bootstrap, takeover, reconfiguration, requests } = this;
-    this.tickCount += 1;
+  #tick(): void {
+    const { host, leader } = this;
+    const bootstrap = this.#bootstrap;
+    const takeover = this.#takeover;
+    const reconfiguration = this.#reconfiguration;
+    const requests = this.#requests;
+    this.#tickCount += 1;
     const dueAt = host.monotonic() + TICK_MS;
     host.after(TICK_MS, () => {
       const lateMs = host.monotonic() - dueAt;
       this.graceMs = Math.max(GRACE_DECAY * this.graceMs, Math.min(MAX_GRACE_MS, LAG_FACTOR * lateMs));
-      this.tick();
+      this.#tick();
     });
     this.annotations.roleMayHaveChanged();
     requests.recheckWatches();
-    if (bootstrap.isSeeking && this.tickCount % SEEK_EVERY_TICKS === 0) this.askAllWhoLeads();
+    if (bootstrap.isSeeking && this.#tickCount % SEEK_EVERY_TICKS === 0) this.askAllWhoLeads();
     bootstrap.foundIfDue();
     takeover.advance();
     takeover.repairIfLeaderless();
@@ -445,22 +452,22 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
       requests.expireLeases();
       // Expiring leases adds log entries, after which this node may no longer take commands.
       if (reconfiguration.takesCommands) reconfiguration.proposeStopSignIfNeeded();
-    } else if (this.tickCount % this.ticksBetweenPolls() === 0) this.pollForLeader(leader);
+    } else if (this.#tickCount % this.#ticksBetweenPolls() === 0) this.#pollForLeader(leader);
   }
 
-  private ticksBetweenPolls(): number {
+  #ticksBetweenPolls(): number {
     const { configuration, leader, member } = this;
     if (configuration === null) return SEEK_EVERY_TICKS;
     if (member !== null && leader !== null) return Infinity;
     // A slowdown of 1 means a small class. In a large one, a node polls twice as often to renew a lease in time.
     if (configuration.slowdown === 1 || leader === null) return configuration.slowdown;
-    return (configuration.slowdown * LEARN_EVERY_TICKS) / (this.hasLease ? 2 : 1);
+    return (configuration.slowdown * LEARN_EVERY_TICKS) / (this.#hasLease ? 2 : 1);
   }
 
   /** By asking who leads, learners follow the log. Only a request to the leader also renews their leases. */
-  private pollForLeader(leader: NodeId | null): void {
+  #pollForLeader(leader: NodeId | null): void {
     const neighbours = this.host.neighbours();
-    if (leader !== null && (neighbours.includes(leader) || this.hasLease)) return this.askWhoLeads(leader);
+    if (leader !== null && (neighbours.includes(leader) || this.#hasLease)) return this.askWhoLeads(leader);
     // Ask a member, unless this node has heard of no leader for a while. Then any neighbour will do.
     const isLost = this.leaderlessMs >= SHORT_SILENCE_MS;
     const askable = neighbours.filter((id) => isLost || this.members.includes(id));
@@ -469,7 +476,7 @@ export class ReconfigurableRaft implements Protocol<RaftWireMessage>, RaftContex
   }
 
   /** Whether this node owns an ephemeral entry of the store, such as a lock. */
-  private get hasLease(): boolean {
+  get #hasLease(): boolean {
     return [...this.tree.leasesByOwner().keys()].map(nodeIdIn).includes(this.host.self);
   }
 }

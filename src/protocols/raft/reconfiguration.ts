@@ -35,52 +35,52 @@ export class Reconfiguration {
   leadingSince: Milliseconds = 0;
   /** Whether this node led when the last configuration stopped. */
   wasPreviousLeader = false;
-  private readonly context: RaftContext;
-  private state: 'not leading' | 'probing' | 'serving' | 'stopping' = 'not leading';
+  readonly #context: RaftContext;
+  #state: 'not leading' | 'probing' | 'serving' | 'stopping' = 'not leading';
 
   constructor(context: RaftContext) {
-    this.context = context;
+    this.#context = context;
   }
 
   get takesCommands(): boolean {
-    return this.state === 'serving' && this.context.member!.isLeaderWithQuorum;
+    return this.#state === 'serving' && this.#context.member!.isLeaderWithQuorum;
   }
 
   stopLeading(): void {
-    this.state = 'not leading';
+    this.#state = 'not leading';
   }
 
   /** @param wasNamed whether the configuration named this node as its first leader */
   startLeading(wasNamed: boolean): void {
-    const { host } = this.context;
-    const member = this.context.member!;
-    const configuration = this.context.configuration!;
+    const { host } = this.#context;
+    const member = this.#context.member!;
+    const configuration = this.#context.configuration!;
     const nobodyLedInBetween = this.wasPreviousLeader && member.term === configuration.term + 1;
     if (!nobodyLedInBetween) this.leadingSince = host.monotonic();
     const isAloneAmongOthers = configuration.members.length === 1 && host.neighbours().length > 0;
     if (wasNamed && member.logLength === 0 && !isAloneAmongOthers) {
-      this.state = 'serving';
+      this.#state = 'serving';
       return;
     }
-    this.state = 'probing';
-    for (const id of host.neighbours()) this.context.askWhoLeads(id);
-    this.endProbingSoon(member);
+    this.#state = 'probing';
+    for (const id of host.neighbours()) this.#context.askWhoLeads(id);
+    this.#endProbingSoon(member);
   }
 
-  private endProbingSoon(member: RaftMember): void {
-    const { host, timeoutFactor } = this.context;
+  #endProbingSoon(member: RaftMember): void {
+    const { host, timeoutFactor } = this.#context;
     host.after(PROBE_MS * timeoutFactor, () => {
-      if (member !== this.context.member || member.role !== 'leader') return;
+      if (member !== this.#context.member || member.role !== 'leader') return;
       // No majority has answered lately, but the members may only be slow.
-      if (!member.isLeaderWithQuorum) return this.endProbingSoon(member);
+      if (!member.isLeaderWithQuorum) return this.#endProbingSoon(member);
       const waitedMs = (host.monotonic() - this.leadingSince) / timeoutFactor;
       const maxSilenceMs = waitedMs + PROBE_MS;
       // With two members, losing either one would cost the majority. So the leader waits a little for a third.
       const minMembers = Math.min(3, 1 + host.neighbours().length);
       const shouldWaitForMore = waitedMs < SHORT_SILENCE_MS && this.chooseMembers(maxSilenceMs).length < minMembers;
-      if (shouldWaitForMore) return this.endProbingSoon(member);
+      if (shouldWaitForMore) return this.#endProbingSoon(member);
       if (this.proposeStopSignIfNeeded(maxSilenceMs)) return;
-      this.state = 'serving';
+      this.#state = 'serving';
       // An empty entry of this term commits those of earlier terms.
       member.propose(null);
     });
@@ -95,7 +95,7 @@ export class Reconfiguration {
    * @returns whether the configuration is stopping
    */
   proposeStopSignIfNeeded(maxSilenceMs?: Milliseconds, successor?: Configuration['by']): boolean {
-    const { context } = this;
+    const context = this.#context;
     const { host } = context;
     const member = context.member!;
     const { members, slowdown } = context.configuration!;
@@ -105,7 +105,7 @@ export class Reconfiguration {
     const losesMember = members.some((name) => !nextMembers.includes(name));
     const mayGrow = maxSilenceMs !== undefined || members.length < 3 || !isYoung;
     const grows = mayGrow && (nextMembers.length > members.length || slowdown !== context.slowdownForClassSize());
-    const needsNewLineage = !isYoung && context.members.some((id) => this.isInRivalSuccessor(id));
+    const needsNewLineage = !isYoung && context.members.some((id) => this.#isInRivalSuccessor(id));
     if (
       !losesMember &&
       !grows &&
@@ -115,7 +115,7 @@ export class Reconfiguration {
     )
       return false;
 
-    this.state = 'stopping';
+    this.#state = 'stopping';
     const by = successor ?? { id: host.self, incarnation: host.incarnation };
     // Only a Byzantine node or a faulty Raft fills the log so that no stop sign fits. Then this node creates the next
     // configuration by itself, from its own copy of the store.
@@ -130,9 +130,9 @@ export class Reconfiguration {
    * names a chain of configurations. A node in the other successor takes this leader's configuration for an older one,
    * and ignores it. It will only follow to a new lineage.
    */
-  private isInRivalSuccessor(id: NodeId): boolean {
-    const current = this.context.configuration!;
-    const peerConfiguration = this.context.rpc.statusOf(id)?.configuration;
+  #isInRivalSuccessor(id: NodeId): boolean {
+    const current = this.#context.configuration!;
+    const peerConfiguration = this.#context.rpc.statusOf(id)?.configuration;
     if (peerConfiguration?.lineage !== current.lineage || isSameConfiguration(peerConfiguration, current)) return false;
     return peerConfiguration.epoch === current.epoch || isLaterEpoch(peerConfiguration.epoch, current.epoch);
   }
@@ -145,9 +145,9 @@ export class Reconfiguration {
    * @param successor the node that is to lead next, which is chosen first
    */
   chooseMembers(maxSilenceMs?: Milliseconds, successor?: NodeId): string[] {
-    const { rpc, configuration } = this.context;
+    const { rpc, configuration } = this.#context;
     const members = configuration?.members ?? [];
-    const responsive = this.responsiveNodes(maxSilenceMs ?? this.allowedSilenceMs());
+    const responsive = this.#responsiveNodes(maxSilenceMs ?? this.#allowedSilenceMs());
     // A phone whose page is hidden may be suspended soon, so it's only chosen if fewer than three nodes are awake.
     const awake = responsive.filter((id) => !rpc.statusOf(id)!.mayStop);
     const chosen = (awake.length >= 3 ? awake : responsive).map((id) =>
@@ -155,36 +155,36 @@ export class Reconfiguration {
     );
     // Two members need each other. If the silent third one stays, either of them can go on once it's back.
     if (members.length === 3 && chosen.length === 2 && chosen.every((name) => members.includes(name))) return members;
-    chosen.push(...this.membersWorthWaitingFor().filter((name) => !responsive.includes(nodeIdIn(name))));
+    chosen.push(...this.#membersWorthWaitingFor().filter((name) => !responsive.includes(nodeIdIn(name))));
 
     const rank = (name: string) => {
       if (nodeIdIn(name) === successor) return 0;
       return members.includes(name) ? 1 : 2;
     };
-    const ranked = chosen.sort((a, b) => rank(a) - rank(b)).slice(0, this.context.maxMembers());
+    const ranked = chosen.sort((a, b) => rank(a) - rank(b)).slice(0, this.#context.maxMembers());
     return ranked.length > 2 && ranked.length % 2 === 0 ? ranked.slice(0, -1) : ranked;
   }
 
   /** A silent member is left out sooner if one or two more losses would cost the majority. */
-  private allowedSilenceMs(): Milliseconds {
-    const { members } = this.context;
-    const answering = members.filter((id) => this.wasHeardWithin(SHORT_SILENCE_MS, id));
+  #allowedSilenceMs(): Milliseconds {
+    const { members } = this.#context;
+    const answering = members.filter((id) => this.#wasHeardWithin(SHORT_SILENCE_MS, id));
     return answering.length - majorityOf(members.length) <= 1 ? SHORT_SILENCE_MS : LONG_SILENCE_MS;
   }
 
-  private responsiveNodes(maxSilenceMs: Milliseconds): NodeId[] {
-    const { context } = this;
+  #responsiveNodes(maxSilenceMs: Milliseconds): NodeId[] {
+    const context = this.#context;
     // In a large class, only a few nodes, the founders, may be in the first configuration.
     const founders = context.configuration === null ? context.founders() : null;
     const eligible = founders ?? [context.host.self, ...context.host.neighbours()];
     return eligible.filter((id) =>
-      this.wasHeardWithin(context.isDead(id) ? Math.min(maxSilenceMs, SHORT_SILENCE_MS) : maxSilenceMs, id),
+      this.#wasHeardWithin(context.isDead(id) ? Math.min(maxSilenceMs, SHORT_SILENCE_MS) : maxSilenceMs, id),
     );
   }
 
-  private wasHeardWithin(ms: Milliseconds, id: NodeId): boolean {
+  #wasHeardWithin(ms: Milliseconds, id: NodeId): boolean {
     // `graceMs` is extra time for a busy machine.
-    const { rpc, timeoutFactor, graceMs } = this.context;
+    const { rpc, timeoutFactor, graceMs } = this.#context;
     return rpc.silentMs(id) < ms * timeoutFactor + graceMs;
   }
 
@@ -192,8 +192,8 @@ export class Reconfiguration {
    * The present members that stay although they haven't answered yet. In a large class (`slowdown` above 1), each new
    * member needs a dozen new links, so a new leader gives the old members more time.
    */
-  private membersWorthWaitingFor(): readonly string[] {
-    const { context } = this;
+  #membersWorthWaitingFor(): readonly string[] {
+    const context = this.#context;
     const { configuration, member, host, timeoutFactor, rpc } = context;
     if (!member?.isLeaderWithQuorum || configuration!.slowdown === 1) return [];
     return configuration!.members.filter((name) => {

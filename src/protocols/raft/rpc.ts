@@ -38,15 +38,15 @@ const REPLAY_WINDOW = 64;
  * configuration (the set of Raft members that it follows), its incarnation, and whether it may soon be suspended.
  */
 export class Rpc {
-  private readonly statuses = new Map<NodeId, SenderStatus & { readonly receivedAt: Milliseconds }>();
-  private readonly host: Host<RaftWireMessage>;
-  private readonly ownStatus: () => SenderStatus;
-  private readonly receive: (from: NodeId, message: DirectMessage) => void;
-  private readonly isLivingMember: (id: NodeId) => boolean;
+  readonly #statuses = new Map<NodeId, SenderStatus & { readonly receivedAt: Milliseconds }>();
+  readonly #host: Host<RaftWireMessage>;
+  readonly ownStatus: () => SenderStatus;
+  readonly receive: (from: NodeId, message: DirectMessage) => void;
+  readonly isLivingMember: (id: NodeId) => boolean;
   /** For each node without a link to this one: the relay of its latest message, and its recent messages' numbers. */
-  private readonly routes = new Map<NodeId, { readonly relay: NodeId; readonly numbers: readonly number[] }>();
-  private readonly openRequests = new OpenRequests<number, RaftReply>();
-  private lastRequestNumber: number;
+  readonly #routes = new Map<NodeId, { readonly relay: NodeId; readonly numbers: readonly number[] }>();
+  readonly #openRequests = new OpenRequests<number, RaftReply>();
+  #lastRequestNumber: number;
 
   constructor(
     host: Host<RaftWireMessage>,
@@ -54,19 +54,19 @@ export class Rpc {
     receive: Rpc['receive'],
     isLivingMember: Rpc['isLivingMember'],
   ) {
-    this.host = host;
+    this.#host = host;
     this.ownStatus = ownStatus;
     this.receive = receive;
     this.isLivingMember = isLivingMember;
-    this.lastRequestNumber = host.incarnation * REQUESTS_PER_INCARNATION;
+    this.#lastRequestNumber = host.incarnation * REQUESTS_PER_INCARNATION;
   }
 
   statusOf(id: NodeId): SenderStatus | undefined {
-    return id === this.host.self ? this.ownStatus() : this.statuses.get(id);
+    return id === this.#host.self ? this.ownStatus() : this.#statuses.get(id);
   }
 
   silentMs(id: NodeId): Milliseconds {
-    return id === this.host.self ? 0 : this.host.monotonic() - (this.statuses.get(id)?.receivedAt ?? -Infinity);
+    return id === this.#host.self ? 0 : this.#host.monotonic() - (this.#statuses.get(id)?.receivedAt ?? -Infinity);
   }
 
   /** Without an answer in time, `onAnswer` isn't called. */
@@ -76,38 +76,38 @@ export class Rpc {
     onAnswer: (answer: ReplyTo<What>) => void,
     timeoutMs: Milliseconds = REPLY_TIMEOUT_MS,
   ): void {
-    if (this.openRequests.size >= MAX_OPEN_REQUESTS) return;
-    const number = (this.lastRequestNumber += 1);
-    const cancelDeadline = this.host.after(timeoutMs, () => this.openRequests.forget(number));
-    this.openRequests.add(number, to, request.what, (answer) => {
+    if (this.#openRequests.size >= MAX_OPEN_REQUESTS) return;
+    const number = (this.#lastRequestNumber += 1);
+    const cancelDeadline = this.#host.after(timeoutMs, () => this.#openRequests.forget(number));
+    this.#openRequests.add(number, to, request.what, (answer) => {
       cancelDeadline();
       onAnswer(answer as ReplyTo<What>);
     });
-    this.send(to, { type: 'ask', ...this.ownStatus(), number, question: request });
+    this.#send(to, { type: 'ask', ...this.ownStatus(), number, question: request });
   }
 
   answer(to: NodeId, { number }: Pick<RequestMessage, 'number'>, reply: RaftReply): void {
-    this.send(to, { type: 'answer', ...this.ownStatus(), number, answer: reply });
+    this.#send(to, { type: 'answer', ...this.ownStatus(), number, answer: reply });
   }
 
   /** Tells a node of a configuration that it may not know yet. There is no reply. */
   announceConfiguration(to: NodeId, next: Configuration): void {
-    this.send(to, { type: 'begin', ...this.ownStatus(), next });
+    this.#send(to, { type: 'begin', ...this.ownStatus(), next });
   }
 
   /** Stores the sender's status. If the message is a reply, it goes to the callback of its request. */
   noteMessage(from: NodeId, message: DirectMessage): void {
     const { configuration, diskIncarnation, incarnation, mayStop } = message;
-    this.statuses.set(from, {
+    this.#statuses.set(from, {
       configuration,
       diskIncarnation,
       incarnation,
       mayStop,
-      receivedAt: this.host.monotonic(),
+      receivedAt: this.#host.monotonic(),
     });
     // A reply's `to` is the kind of request (`what`) that it answers.
     if (message.type === 'answer')
-      this.openRequests.receiveReply(from, message.number, message.answer.to, message.answer);
+      this.#openRequests.receiveReply(from, message.number, message.answer.to, message.answer);
   }
 
   /**
@@ -115,14 +115,15 @@ export class Rpc {
    * so one hop is enough.
    */
   receiveRelayed(relay: NodeId, relayMessage: RelayMessage): void {
-    const { host, routes } = this;
+    const host = this.#host;
+    const routes = this.#routes;
     const { from, to, json, proof } = relayMessage;
     if (to !== host.self) {
       if (from === relay && host.neighbours().includes(to)) host.send(to, relayMessage);
       return;
     }
     const message = this.isLivingMember(relay) ? parseRelayed(json) : null;
-    if (message === null || !this.isNew(from, message) || !host.hasAuthenticated(from, json, proof)) return;
+    if (message === null || !this.#isNew(from, message) || !host.hasAuthenticated(from, json, proof)) return;
     const numbers = [...(routes.get(from)?.numbers ?? []), message.number];
     const newest = Math.max(...numbers);
     routes.delete(from);
@@ -132,20 +133,23 @@ export class Rpc {
   }
 
   /** Whether a relayed message is new. The member that relayed it could replay it much later. */
-  private isNew(from: NodeId, { type, number }: RequestMessage | Extract<DirectMessage, { type: 'answer' }>): boolean {
-    if (type === 'answer') return this.openRequests.awaits(from, number);
-    const numbers = this.routes.get(from)?.numbers ?? [];
+  #isNew(from: NodeId, { type, number }: RequestMessage | Extract<DirectMessage, { type: 'answer' }>): boolean {
+    if (type === 'answer') return this.#openRequests.awaits(from, number);
+    const numbers = this.#routes.get(from)?.numbers ?? [];
     return !numbers.includes(number) && number > Math.max(...numbers) - REPLAY_WINDOW;
   }
 
-  private send(to: NodeId, message: DirectMessage): void {
-    const { host } = this;
+  #send(to: NodeId, message: DirectMessage): void {
+    const host = this.#host;
     // Like any other message, a message to this node itself waits until the pending writes are on disk.
     if (to === host.self) return void host.disk.whenDurable(() => this.receive(to, message));
     const neighbours = host.neighbours();
     if (neighbours.includes(to) || message.type === 'begin') return void host.send(to, message);
     const members = neighbours.filter((id) => this.isLivingMember(id));
-    const [lastRelay, randomMember] = [this.routes.get(to)?.relay, members[Math.floor(host.random() * members.length)]];
+    const [lastRelay, randomMember] = [
+      this.#routes.get(to)?.relay,
+      members[Math.floor(host.random() * members.length)],
+    ];
     const relay = lastRelay !== undefined && members.includes(lastRelay) ? lastRelay : randomMember;
     if (relay === undefined) return;
     // `proof` is a message authentication code, so that the relay can't alter the message.

@@ -37,28 +37,29 @@ export class Takeover {
   state: 'idle' | 'asking the leader' | 'about to found' = 'idle';
   /** The latest request in the room: `by` is the node that is to lead, and `epoch` counts the requests. */
   lastReElect: ProtocolOptions['election'] = null;
-  private readonly context: RaftContext;
-  private readonly bootstrap: Bootstrap;
+  readonly #context: RaftContext;
+  readonly #bootstrap: Bootstrap;
   /** The `epoch` of the last request that this node has acted on. */
-  private handledEpoch = 0;
-  private repair: Repair | null = null;
+  #handledEpoch = 0;
+  #repair: Repair | null = null;
 
   constructor(context: RaftContext, bootstrap: Bootstrap) {
-    this.context = context;
-    this.bootstrap = bootstrap;
+    this.#context = context;
+    this.#bootstrap = bootstrap;
   }
 
   requestLeadership(): void {
-    this.state = this.context.leader === null ? 'about to found' : 'asking the leader';
+    this.state = this.#context.leader === null ? 'about to found' : 'asking the leader';
     this.advance();
   }
 
   /** Takes the next step of the state machine. It's called periodically, and after each new request. */
   advance(): void {
-    const { context, lastReElect } = this;
+    const { lastReElect } = this;
+    const context = this.#context;
     const { host, leader } = context;
-    if (lastReElect !== null && lastReElect.epoch !== this.handledEpoch) {
-      this.handledEpoch = lastReElect.epoch;
+    if (lastReElect !== null && lastReElect.epoch !== this.#handledEpoch) {
+      this.#handledEpoch = lastReElect.epoch;
       if (lastReElect.by.id === host.self && lastReElect.by.incarnation === host.incarnation)
         return this.requestLeadership();
     }
@@ -72,28 +73,29 @@ export class Takeover {
       this.state = 'idle';
     } else if (context.configuration === null && context.founders() !== null) {
       // In a large class, only a few nodes may found the first configuration, so this node asks for one.
-      this.bootstrap.start();
+      this.#bootstrap.start();
     } else if (context.leaderlessMs >= STALLED_ELECTION_MS) context.foundConfiguration();
   }
 
   /** @param others the other nodes that are still in the room, whether or not this one can reach them */
   afterRemoval(others: readonly NodeId[]): void {
-    const { host } = this.context;
+    const { host } = this.#context;
     const now = host.monotonic();
-    this.repair = { roomNodes: [host.self, ...others], beganAt: now, waitingSince: now };
+    this.#repair = { roomNodes: [host.self, ...others], beganAt: now, waitingSince: now };
   }
 
   /** Whether a node was removed, and nobody has led for a while since. */
   get isLeaderlessAfterRemoval(): boolean {
-    return this.repair !== null && this.scaledMsSince(this.repair.waitingSince) >= STALLED_ELECTION_MS;
+    return this.#repair !== null && this.#scaledMsSince(this.#repair.waitingSince) >= STALLED_ELECTION_MS;
   }
 
   /** Founds a configuration if nobody has led since a removal, unless the class may be split. */
   repairIfLeaderless(): void {
-    const { repair, context } = this;
+    const repair = this.#repair;
+    const context = this.#context;
     if (repair === null) return;
-    if (this.scaledMsSince(repair.beganAt) > REPAIR_WINDOW_MS) {
-      this.repair = null;
+    if (this.#scaledMsSince(repair.beganAt) > REPAIR_WINDOW_MS) {
+      this.#repair = null;
       return;
     }
     const { host, members } = context;
@@ -108,7 +110,10 @@ export class Takeover {
     const foundingOrder = reachable.sort(
       (a, b) => Number(members.includes(b)) - Number(members.includes(a)) || (a < b ? -1 : 1),
     );
-    if (this.scaledMsSince(repair.waitingSince) < REPAIR_AFTER_MS + foundingOrder.indexOf(host.self) * FOUNDERS_TURN_MS)
+    if (
+      this.#scaledMsSince(repair.waitingSince) <
+      REPAIR_AFTER_MS + foundingOrder.indexOf(host.self) * FOUNDERS_TURN_MS
+    )
       return;
     repair.waitingSince = host.monotonic();
     context.foundConfiguration();
@@ -118,8 +123,8 @@ export class Takeover {
    * The time since `moment`, divided by the factors that stretch all timeouts: the teacher's slow motion, and the size
    * of the class. The configuration's own factor for that size isn't used, because the removed node may have chosen it.
    */
-  private scaledMsSince(moment: Milliseconds): Milliseconds {
-    const { context } = this;
+  #scaledMsSince(moment: Milliseconds): Milliseconds {
+    const context = this.#context;
     return (context.host.monotonic() - moment) / (context.slowMotion * context.slowdownForClassSize());
   }
 }

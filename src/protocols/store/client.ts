@@ -79,16 +79,16 @@ export class Kv implements Protocol<never> {
   /** Whether most other nodes have declared this one dead. Its writes are then refused, except retrying ones. */
   isDeclaredDead: () => boolean = () => false;
   readonly host: Host<never>;
-  private readonly raft: ReconfigurableRaft;
-  private readonly calls = new Set<Call>();
-  private lastWriteNumber = 0;
+  readonly #raft: ReconfigurableRaft;
+  readonly #calls = new Set<Call>();
+  #lastWriteNumber = 0;
   /** The leader, according to the node that was asked last. */
-  private leaderHint: NodeId | null = null;
+  #leaderHint: NodeId | null = null;
 
   constructor(host: Host<never>, machine: Tree, raft: ReconfigurableRaft) {
     this.host = host;
     this.stateMachine = machine;
-    this.raft = raft;
+    this.#raft = raft;
     // The reporter records this copy's keys and values in the trace, for the teacher's page.
   }
 
@@ -122,25 +122,25 @@ export class Kv implements Protocol<never> {
    * @returns a function that cancels a read. A write can't be cancelled
    */
   execute(operation: StoreOperation, onEnd: OnEnd, retriesForever = false): Cancel {
-    const refusalReason = this.reasonToRefuse(operation, retriesForever);
+    const refusalReason = this.#reasonToRefuse(operation, retriesForever);
     if (refusalReason !== null) return this.host.after(0, () => onEnd(refusal(refusalReason)));
     // The caller may change its object while the call waits.
     const copy = copyJson(operation as Json) as StoreOperation;
     const call: Call = { operation: copy, onEnd, number: 0, unansweredAttempts: 0, cancelTimeout: () => {} };
-    const giveUp = () => this.end(call, call.unansweredAttempts > 0 ? UNKNOWN : refusal('no-leader'));
+    const giveUp = () => this.#end(call, call.unansweredAttempts > 0 ? UNKNOWN : refusal('no-leader'));
     if (!retriesForever) call.cancelTimeout = this.after(CALL_TIMEOUT_MS, giveUp);
-    this.calls.add(call);
+    this.#calls.add(call);
     if (copy.kind !== 'look') {
-      this.writeNext();
+      this.#writeNext();
       return () => {};
     }
     // Reads have no effect, so they needn't wait for each other.
-    this.host.after(0, () => this.attempt(call));
-    return () => this.calls.delete(call);
+    this.host.after(0, () => this.#attempt(call));
+    return () => this.#calls.delete(call);
   }
 
-  private reasonToRefuse(operation: StoreOperation, retriesForever: boolean): RefusalReason | null {
-    if (this.calls.size >= MAX_OPEN_CALLS) return 'busy';
+  #reasonToRefuse(operation: StoreOperation, retriesForever: boolean): RefusalReason | null {
+    if (this.#calls.size >= MAX_OPEN_CALLS) return 'busy';
     if (!retriesForever && operation.kind !== 'look' && this.isDeclaredDead()) return 'declared-dead';
     const path = 'path' in operation ? operation.path : '/';
     const isNumbered = operation.kind === 'create' && operation.numbered;
@@ -151,33 +151,35 @@ export class Kv implements Protocol<never> {
   }
 
   /** Starts the oldest open write, unless it has begun. */
-  private writeNext(): void {
-    const call = [...this.calls].find(({ operation }) => operation.kind !== 'look');
+  #writeNext(): void {
+    const call = [...this.#calls].find(({ operation }) => operation.kind !== 'look');
     if (call === undefined || call.number > 0) return;
-    call.number = this.lastWriteNumber += 1;
-    this.host.after(0, () => this.attempt(call));
+    call.number = this.#lastWriteNumber += 1;
+    this.host.after(0, () => this.#attempt(call));
   }
 
-  private attempt(call: Call): void {
-    if (!this.calls.has(call)) return;
-    const { host, raft, leaderHint } = this;
+  #attempt(call: Call): void {
+    if (!this.#calls.has(call)) return;
+    const { host } = this;
+    const raft = this.#raft;
+    const leaderHint = this.#leaderHint;
     const nodes = [host.self, ...host.neighbours()];
     const to = leaderHint ?? raft.leader ?? nodes[Math.floor(host.random() * nodes.length)]!;
-    this.leaderHint = null;
+    this.#leaderHint = null;
     let isWaiting = true;
     const retryIn = (ms: Milliseconds) => {
-      if (isWaiting) this.after(ms, () => this.attempt(call));
+      if (isWaiting) this.after(ms, () => this.#attempt(call));
       isWaiting = false;
     };
     const onReply = ({ reply, leader }: ReplyTo<'command'>) => {
       call.unansweredAttempts -= 1;
-      if (reply !== null && isReplyTo(operation, reply)) return this.end(call, outcomeOf(reply));
+      if (reply !== null && isReplyTo(operation, reply)) return this.#end(call, outcomeOf(reply));
       // A reply of the wrong kind means that somebody forged a write with this number. So retry with a number that is
       // so far ahead that the store doesn't take it for a duplicate.
-      if (reply !== null && number > 0 && number === call.number && this.calls.has(call))
-        call.number = this.lastWriteNumber += WRITE_WINDOW;
-      this.leaderHint = leader === to ? null : leader;
-      retryIn(this.leaderHint === null ? RETRY_MS : REDIRECT_MS);
+      if (reply !== null && number > 0 && number === call.number && this.#calls.has(call))
+        call.number = this.#lastWriteNumber += WRITE_WINDOW;
+      this.#leaderHint = leader === to ? null : leader;
+      retryIn(this.#leaderHint === null ? RETRY_MS : REDIRECT_MS);
     };
     call.unansweredAttempts += 1;
     this.after(ATTEMPT_TIMEOUT_MS, () => retryIn(REDIRECT_MS));
@@ -185,16 +187,16 @@ export class Kv implements Protocol<never> {
     raft.rpc.ask(to, { what: 'command', number, operation }, onReply, CALL_TIMEOUT_MS * raft.timeoutFactor);
   }
 
-  private end(call: Call, outcome: KvOutcome): void {
-    if (!this.calls.delete(call)) return;
+  #end(call: Call, outcome: KvOutcome): void {
+    if (!this.#calls.delete(call)) return;
     call.cancelTimeout();
-    this.writeNext();
+    this.#writeNext();
     call.onEnd(outcome);
   }
 
   /** A timer that is stretched by the same factor as Raft's timeouts, in slow motion and in a large class. */
   after(delayMs: Milliseconds, callback: () => void): Cancel {
-    return this.host.after(delayMs * this.raft.timeoutFactor, callback);
+    return this.host.after(delayMs * this.#raft.timeoutFactor, callback);
   }
 }
 

@@ -56,39 +56,41 @@ interface HeldLock {
  */
 export class Lock implements Protocol<never> {
   readonly host: Host<never>;
-  private readonly kv: Kv;
-  private readonly raft: ReconfigurableRaft;
+  readonly #kv: Kv;
+  readonly #raft: ReconfigurableRaft;
   /** By the lock's name: the function that ends the `acquire` that is waiting for it. */
-  private readonly pendingAcquires = new Map<string, (outcome: AcquireOutcome) => void>();
-  private readonly heldLocks = new Map<string, HeldLock>();
+  readonly #pendingAcquires = new Map<string, (outcome: AcquireOutcome) => void>();
+  readonly #heldLocks = new Map<string, HeldLock>();
   /**
    * All of this node's leases count from this time, by its monotonic clock. The leader is known to have heard from this
    * node since then.
    */
-  private leaseStartAt: Milliseconds = -Infinity;
+  #leaseStartAt: Milliseconds = -Infinity;
 
   constructor(host: Host<never>, kv: Kv, raft: ReconfigurableRaft) {
     this.host = host;
-    this.kv = kv;
-    this.raft = raft;
+    this.#kv = kv;
+    this.#raft = raft;
   }
 
   start(): void {
-    this.renew();
+    this.#renew();
   }
 
   receive(): void {}
 
   /** Waits for the lock. `onEnd` is called once, and never before this has returned, unless the node crashes first. */
   acquire(name: string, options: AcquireOptions, onEnd: (outcome: AcquireOutcome) => void): void {
-    const { host, kv, pendingAcquires } = this;
+    const { host } = this;
+    const kv = this.#kv;
+    const pendingAcquires = this.#pendingAcquires;
     const { leaseMs = 5_000, waitMs = 10_000 } = options;
-    const rejection = this.reasonToRefuse(name, leaseMs, waitMs);
+    const rejection = this.#reasonToRefuse(name, leaseMs, waitMs);
     if (rejection !== null) return void host.after(0, () => onEnd(rejection));
     // The store's calls on paths, which retry until there's a leader. `look` reads an entry.
     const tree = kv.retryingTree;
     const path = lockPath(name);
-    const giveUpAt = this.now + waitMs;
+    const giveUpAt = this.#now + waitMs;
     /** The fencing token; 0 until this call has a place in the queue. */
     let token = 0;
     let isOver = false;
@@ -99,31 +101,31 @@ export class Lock implements Protocol<never> {
       stopWatching();
       pendingAcquires.delete(name);
       for (const cancel of timers) cancel();
-      if (!isOk(outcome) && token > 0) this.leaveQueue(name, token);
+      if (!isOk(outcome) && token > 0) this.#leaveQueue(name, token);
       onEnd(outcome);
     };
     pendingAcquires.set(name, end);
 
     const checkQueue = (): void => {
       if (isOver || token === 0) return;
-      const askedAt = this.now;
+      const askedAt = this.#now;
       tree.look(path, (queueOutcome) => {
         if (isOver) return;
         const queue = (entryIn(queueOutcome)?.children ?? []).map(tokenIn);
         const position = queue.indexOf(token);
-        if (position === -1 || (position === 0 && this.now >= askedAt + leaseMs)) return end(TOO_SLOW);
+        if (position === -1 || (position === 0 && this.#now >= askedAt + leaseMs)) return end(TOO_SLOW);
         if (position === 0) {
-          this.extendLeases(askedAt);
-          this.heldLocks.set(name, { token, leaseMs });
+          this.#extendLeases(askedAt);
+          this.#heldLocks.set(name, { token, leaseMs });
           host.record('held', { name, token, leaseMs });
           return end({ ok: true, token });
         }
         const [holderToken] = queue as [number];
-        if (this.now >= giveUpAt)
+        if (this.#now >= giveUpAt)
           return end(
             lockRefusal(
               'held',
-              `${this.holderOf(name, holderToken) ?? 'Somebody'} holds the lock with token ${holderToken}.`,
+              `${this.#holderOf(name, holderToken) ?? 'Somebody'} holds the lock with token ${holderToken}.`,
             ),
           );
         // Only the next in the queue is woken, not everybody.
@@ -137,7 +139,7 @@ export class Lock implements Protocol<never> {
     };
     const timers = [
       host.after(waitMs, checkQueue),
-      host.after(waitMs + CALL_TIMEOUT_MS * this.raft.timeoutFactor, () => end(refusal('no-leader'))),
+      host.after(waitMs + CALL_TIMEOUT_MS * this.#raft.timeoutFactor, () => end(refusal('no-leader'))),
     ];
 
     // If the entry can't be created, its parents may be missing. So this creates them, and tries again.
@@ -145,7 +147,7 @@ export class Lock implements Protocol<never> {
       tree.create(`${path}/n-`, null, { ephemeral: true, numbered: true, leaseMs }, (created) => {
         if (isOk(created)) {
           token = tokenIn(created.value as string);
-          if (isOver) this.leaveQueue(name, token);
+          if (isOver) this.#leaveQueue(name, token);
           else checkQueue();
         } else if (!isOver) tree.create('/locks', null, {}, () => tree.create(path, null, {}, enqueue));
       });
@@ -158,7 +160,7 @@ export class Lock implements Protocol<never> {
    */
   write(name: string, token: number, value: Json, onEnd: (outcome: FencedWriteOutcome) => void): void {
     // `guard` is the store's fenced write. It returns the newest token, or 'no-place' for one that nobody has had.
-    this.kv.execute({ kind: 'guard', path: lockPath(name), token, value }, (outcome) => {
+    this.#kv.execute({ kind: 'guard', path: lockPath(name), token, value }, (outcome) => {
       if (!('ok' in outcome)) return onEnd(outcome);
       if (!outcome.ok && (outcome.reason === 'no-place' || outcome.reason === 'bad-path'))
         return onEnd(lockRefusal('bad-token', 'Nobody has had this token yet. Acquire the lock first.'));
@@ -173,15 +175,15 @@ export class Lock implements Protocol<never> {
   }
 
   release(name: string, token: number, onEnd: (outcome: ReleaseOutcome) => void): void {
-    if (this.unexpiredLock(name)?.token !== token) return void this.host.after(0, () => onEnd(NOT_HELD));
-    this.heldLocks.delete(name);
+    if (this.#unexpiredLock(name)?.token !== token) return void this.host.after(0, () => onEnd(NOT_HELD));
+    this.#heldLocks.delete(name);
     this.host.record('released', { name, token });
     let isLate = false;
-    const cancel = this.host.after(CALL_TIMEOUT_MS * this.raft.timeoutFactor, () => {
+    const cancel = this.host.after(CALL_TIMEOUT_MS * this.#raft.timeoutFactor, () => {
       isLate = true;
       onEnd({ unknown: true });
     });
-    this.leaveQueue(name, token, () => {
+    this.#leaveQueue(name, token, () => {
       cancel();
       if (!isLate) onEnd({ ok: true });
     });
@@ -192,89 +194,89 @@ export class Lock implements Protocol<never> {
    * have. `held` is this node's token, if it believes that it holds the lock, and `leftMs` the rest of its lease.
    */
   state(name: string) {
-    const { stateMachine } = this.kv;
+    const { stateMachine } = this.#kv;
     const [first] = stateMachine.childrenOf(lockPath(name));
     const token = first === undefined ? 0 : tokenIn(first);
     const guarded = stateMachine.get(lockPath(name)) as { readonly value: Json; readonly unchecked: Json } | null;
     const { value, unchecked } = guarded ?? { value: null, unchecked: null };
-    const lock = this.unexpiredLock(name);
-    const leftMs = lock === null ? 0 : this.expiryOf(lock) - this.now;
-    return { name, holder: this.holderOf(name, token), token, value, unchecked, held: lock?.token ?? null, leftMs };
+    const lock = this.#unexpiredLock(name);
+    const leftMs = lock === null ? 0 : this.#expiryOf(lock) - this.#now;
+    return { name, holder: this.#holderOf(name, token), token, value, unchecked, held: lock?.token ?? null, leftMs };
   }
 
   /** The node was paused, so leases may have run out. */
   resumed(): void {
-    this.dropExpiredLocks();
+    this.#dropExpiredLocks();
   }
 
-  private dropExpiredLocks(): void {
-    for (const name of this.heldLocks.keys()) if (this.unexpiredLock(name) === null) this.lose(name, 'expired');
+  #dropExpiredLocks(): void {
+    for (const name of this.#heldLocks.keys()) if (this.#unexpiredLock(name) === null) this.#lose(name, 'expired');
   }
 
   /** Call it when most nodes have declared this one dead, because they will give its locks away. */
   dropAllLocks(): void {
-    for (const name of this.heldLocks.keys()) this.lose(name, 'declared-dead');
-    for (const end of this.pendingAcquires.values()) end(refusal('declared-dead'));
+    for (const name of this.#heldLocks.keys()) this.#lose(name, 'declared-dead');
+    for (const end of this.#pendingAcquires.values()) end(refusal('declared-dead'));
   }
 
-  private reasonToRefuse(name: unknown, leaseMs: Milliseconds, waitMs: Milliseconds): LockRefusal | null {
+  #reasonToRefuse(name: unknown, leaseMs: Milliseconds, waitMs: Milliseconds): LockRefusal | null {
     if (typeof name !== 'string' || !LOCK_NAME.test(name))
       return lockRefusal('bad-name', 'The name of a lock is text of 1 to 64 characters, without /.');
     if (!(leaseMs >= MIN_LEASE_MS && leaseMs <= MAX_DURATION_MS && waitMs >= 0 && waitMs <= MAX_DURATION_MS))
       return lockRefusal('bad-lease', 'A lease lasts 500 to 60,000 ms. Wait for up to 60,000 ms.');
-    this.dropExpiredLocks();
-    if (this.kv.isDeclaredDead()) return refusal('declared-dead');
-    if (this.pendingAcquires.has(name) || this.heldLocks.has(name))
+    this.#dropExpiredLocks();
+    if (this.#kv.isDeclaredDead()) return refusal('declared-dead');
+    if (this.#pendingAcquires.has(name) || this.#heldLocks.has(name))
       return lockRefusal('yours', 'This node holds the lock or waits for it already.');
-    if (this.pendingAcquires.size + this.heldLocks.size < MAX_LOCKS) return null;
+    if (this.#pendingAcquires.size + this.#heldLocks.size < MAX_LOCKS) return null;
     return lockRefusal('busy', 'This node has too many locks. Release some of them first.');
   }
 
   /** Renews the leases. Any request that reaches Raft's leader does that, so this just asks the leader who leads. */
-  private renew(): void {
-    this.dropExpiredLocks();
-    const { leader } = this.raft;
-    if (this.heldLocks.size > 0 && leader !== null)
-      this.raft.askWhoLeads(leader, (askedAt) => this.extendLeases(askedAt));
-    this.host.after(RENEW_EVERY_MS, () => this.renew());
+  #renew(): void {
+    this.#dropExpiredLocks();
+    const { leader } = this.#raft;
+    if (this.#heldLocks.size > 0 && leader !== null)
+      this.#raft.askWhoLeads(leader, (askedAt) => this.#extendLeases(askedAt));
+    this.host.after(RENEW_EVERY_MS, () => this.#renew());
   }
 
   /** A lock that has already expired stays lost. */
-  private extendLeases(askedAt: Milliseconds): void {
-    this.dropExpiredLocks();
-    this.leaseStartAt = Math.max(this.leaseStartAt, askedAt);
+  #extendLeases(askedAt: Milliseconds): void {
+    this.#dropExpiredLocks();
+    this.#leaseStartAt = Math.max(this.#leaseStartAt, askedAt);
   }
 
-  private lose(name: string, why: 'expired' | 'declared-dead'): void {
-    const { token } = this.heldLocks.get(name)!;
+  #lose(name: string, why: 'expired' | 'declared-dead'): void {
+    const { token } = this.#heldLocks.get(name)!;
     this.host.record('lost', { name, token, why });
-    this.heldLocks.delete(name);
-    this.leaveQueue(name, token);
+    this.#heldLocks.delete(name);
+    this.#leaveQueue(name, token);
   }
 
-  private leaveQueue(name: string, token: number, onEnd = () => {}): void {
+  #leaveQueue(name: string, token: number, onEnd = () => {}): void {
     const withChildren = false;
-    this.kv.retryingTree.remove(queueEntryPath(name, token), withChildren, onEnd);
+    this.#kv.retryingTree.remove(queueEntryPath(name, token), withChildren, onEnd);
   }
 
   /** The node that has this token, according to this node's copy of the tree. */
-  private holderOf(name: string, token: number): NodeId | null {
-    const owner = this.kv.stateMachine.entryAt(queueEntryPath(name, token))?.owner ?? null;
+  #holderOf(name: string, token: number): NodeId | null {
+    const owner = this.#kv.stateMachine.entryAt(queueEntryPath(name, token))?.owner ?? null;
     return owner === null ? null : nodeIdIn(owner);
   }
 
-  private unexpiredLock(name: string): HeldLock | null {
-    const lock = this.heldLocks.get(name);
-    return lock && this.now < this.expiryOf(lock) ? lock : null;
+  #unexpiredLock(name: string): HeldLock | null {
+    const lock = this.#heldLocks.get(name);
+    return lock && this.#now < this.#expiryOf(lock) ? lock : null;
   }
 
   /** Leases are measured by the monotonic clock, because the wall clock can be set back. */
-  private get now(): Milliseconds {
+  get #now(): Milliseconds {
     return this.host.monotonic();
   }
 
-  private expiryOf({ leaseMs }: HeldLock): Milliseconds {
-    return this.leaseStartAt + leaseMs;
+  #expiryOf({ leaseMs }: HeldLock): Milliseconds {
+    return this.#leaseStartAt + leaseMs;
   }
 }
 

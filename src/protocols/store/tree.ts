@@ -103,12 +103,12 @@ export class Tree {
   readonly listeners: ((path: string | null) => void)[] = [];
   /** A running hash of all writes. Copies that have applied the same ones have the same digest. */
   digest = 0;
-  private entries = new Map<string, TreeEntry>(EMPTY.places);
+  #entries = new Map<string, TreeEntry>(EMPTY.places);
   /** By client, the least recently used first. */
-  private clients = new Map<string, LastReply>();
+  #clients = new Map<string, LastReply>();
   /** Counts all changes. It's the version of the entry that changed last. */
-  private changeCount = 0;
-  private bytes = 0;
+  #changeCount = 0;
+  #bytes = 0;
 
   /** Executes each command once, however often it's in the log. */
   apply({ client, number, operation }: StoreCommand): StoreReply {
@@ -116,96 +116,99 @@ export class Tree {
     if (operation.kind === 'look') return { ok: true, value: this.look(operation.path) as unknown as Json };
     const earlierReply = this.earlierReplyTo({ client, number, operation });
     if (earlierReply !== null) return earlierReply;
-    const reply = this.execute(operation);
+    const reply = this.#execute(operation);
     this.digest = checksumOf([this.digest, operation as Json, reply as Json]);
     // Only the leader proposes an expiry, and it never retries, so the reply needn't be kept.
     if (operation.kind === 'expire') return reply;
-    this.clients.delete(client);
-    this.clients.set(client, { number, reply });
-    if (this.clients.size > MAX_CLIENTS) this.clients.delete(this.clients.keys().next().value!);
+    this.#clients.delete(client);
+    this.#clients.set(client, { number, reply });
+    if (this.#clients.size > MAX_CLIENTS) this.#clients.delete(this.#clients.keys().next().value!);
     return reply;
   }
 
   /** The reply for a write that has been executed already. Null for any other command. */
   earlierReplyTo({ client, number, operation }: StoreCommand): StoreReply | null {
-    const lastWrite = operation.kind === 'look' || operation.kind === 'expire' ? undefined : this.clients.get(client);
+    const lastWrite = operation.kind === 'look' || operation.kind === 'expire' ? undefined : this.#clients.get(client);
     if (lastWrite === undefined || number > lastWrite.number || number <= lastWrite.number - WRITE_WINDOW) return null;
     return number === lastWrite.number ? lastWrite.reply : refuse('superseded');
   }
 
   snapshot(): TreeSnapshot {
-    const { entries, clients, changeCount, digest } = this;
+    const { digest } = this;
+    const entries = this.#entries;
+    const clients = this.#clients;
+    const changeCount = this.#changeCount;
     return { places: [...entries], clients: [...clients], changes: changeCount, digest } as TreeSnapshot;
   }
 
   /** @param snapshot null for an empty tree */
   restore(snapshot: TreeSnapshot | null): void {
     const { places, clients, changes, digest } = snapshot ?? EMPTY;
-    this.entries = new Map(places);
-    this.clients = new Map(clients);
-    this.changeCount = changes;
+    this.#entries = new Map(places);
+    this.#clients = new Map(clients);
+    this.#changeCount = changes;
     this.digest = digest;
-    this.bytes = totalBytes([...this.entries]);
+    this.#bytes = totalBytes([...this.#entries]);
     for (const listener of this.listeners) listener(null);
   }
 
   get(path: string): Json {
-    return this.entries.get(path)?.value ?? null;
+    return this.#entries.get(path)?.value ?? null;
   }
 
   look(path: string): EntryView | null {
-    const entry = this.entries.get(path);
+    const entry = this.#entries.get(path);
     return entry === undefined ? null : { value: entry.value, version: entry.version, children: this.childrenOf(path) };
   }
 
   entryAt(path: string): TreeEntry | undefined {
-    return this.entries.get(path);
+    return this.#entries.get(path);
   }
 
   /** The owners of ephemeral entries, each with its shortest lease. */
   leasesByOwner(): ReadonlyMap<string, Milliseconds> {
     const owners = new Map<string, Milliseconds>();
-    for (const { owner, leaseMs } of this.entries.values())
+    for (const { owner, leaseMs } of this.#entries.values())
       if (owner !== null) owners.set(owner, Math.min(leaseMs, owners.get(owner) ?? Infinity));
     return owners;
   }
 
   childrenOf(path: string): string[] {
     const prefix = path === '/' ? path : `${path}/`;
-    const descendants = [...this.entries.keys()].filter((each) => each.startsWith(prefix));
+    const descendants = [...this.#entries.keys()].filter((each) => each.startsWith(prefix));
     const names = descendants.map((each) => each.slice(prefix.length));
     return names.filter((name) => name !== '' && !name.includes('/')).sort();
   }
 
   /** Applies a write. The refusal 'no-place' means that an entry is missing, or is not one that allows this write. */
-  private execute(operation: Exclude<StoreOperation, { kind: 'look' }>): StoreReply {
+  #execute(operation: Exclude<StoreOperation, { kind: 'look' }>): StoreReply {
     switch (operation.kind) {
       case 'create':
-        return this.create(operation);
+        return this.#create(operation);
       case 'set':
-        return this.entries.has(operation.path) ? this.set(operation.path, operation.value) : refuse('no-place');
+        return this.#entries.has(operation.path) ? this.#set(operation.path, operation.value) : refuse('no-place');
       case 'put': {
         // With an expected value, it's a compare-and-set. A value of null deletes the entry.
         const { path, value, from: expected } = operation;
         if (expected !== undefined && !isEqualJson(this.get(path), expected)) return refuse('no-match');
-        if (value !== null) return this.set(path, value);
+        if (value !== null) return this.#set(path, value);
         if (path === '/') return refuse('no-place');
-        this.remove(path);
+        this.#remove(path);
         return DONE;
       }
       case 'remove':
-        if (operation.path === '/' || !this.entries.has(operation.path)) return refuse('no-place');
+        if (operation.path === '/' || !this.#entries.has(operation.path)) return refuse('no-place');
         if (!operation.deep && this.childrenOf(operation.path).length > 0) return refuse('not-empty');
-        this.remove(operation.path);
+        this.#remove(operation.path);
         return DONE;
       case 'expire': {
         // The leader hasn't heard from this owner for `silentMs`, so its entries with a lease up to that length end.
-        for (const [path, { owner, leaseMs }] of [...this.entries])
-          if (owner === operation.owner && leaseMs <= operation.silentMs) this.remove(path);
+        for (const [path, { owner, leaseMs }] of [...this.#entries])
+          if (owner === operation.owner && leaseMs <= operation.silentMs) this.#remove(path);
         return DONE;
       }
       case 'guard':
-        return this.fencedWrite(operation);
+        return this.#fencedWrite(operation);
     }
   }
 
@@ -214,8 +217,8 @@ export class Tree {
    * first in that queue, and then `value` stays. `unchecked` takes every write, to show what would happen without
    * fencing. The reply is the newest token.
    */
-  private fencedWrite({ path, token, value }: StoreOperation & { kind: 'guard' }): StoreReply {
-    const entry = this.entries.get(path);
+  #fencedWrite({ path, token, value }: StoreOperation & { kind: 'guard' }): StoreReply {
+    const entry = this.#entries.get(path);
     const [first] = this.childrenOf(path);
     const newestToken = first === undefined ? (entry?.numbers ?? 0) : entryNumberIn(first) + 1;
     // `newestToken` is NaN if the first name isn't numbered.
@@ -223,63 +226,63 @@ export class Tree {
       return refuse('no-place');
     const before = entry.value as { readonly value?: Json } | null;
     const guarded = token === newestToken ? value : (before?.value ?? null);
-    const reply = this.set(path, { value: guarded, unchecked: value });
+    const reply = this.#set(path, { value: guarded, unchecked: value });
     return reply.ok ? { ok: true, value: newestToken } : reply;
   }
 
-  private create(operation: StoreOperation & { kind: 'create' }): StoreReply {
+  #create(operation: StoreOperation & { kind: 'create' }): StoreReply {
     const { value, owner, leaseMs, numbered } = operation;
     const parentPath = parentOf(operation.path);
-    const parent = this.entries.get(parentPath);
+    const parent = this.#entries.get(parentPath);
     // An ephemeral entry can't have children, since they would lose their parent.
     if (parent === undefined || parent.owner !== null) return refuse('no-place');
     if (numbered && parent.numbers === MAX_ENTRY_NUMBER) return refuse('full');
     const path = numbered ? numberedPath(operation.path, parent.numbers) : operation.path;
     if (!isPath(path)) return refuse('bad-path');
-    if (this.entries.has(path)) return refuse('exists');
-    const reply = this.set(path, value, { ...EMPTY_ENTRY, owner, leaseMs });
+    if (this.#entries.has(path)) return refuse('exists');
+    const reply = this.#set(path, value, { ...EMPTY_ENTRY, owner, leaseMs });
     if (!reply.ok) return reply;
-    this.entries.set(parentPath, {
+    this.#entries.set(parentPath, {
       ...parent,
-      version: this.changeCount,
+      version: this.#changeCount,
       numbers: parent.numbers + (numbered ? 1 : 0),
     });
-    this.notify(parentPath);
+    this.#notify(parentPath);
     return { ok: true, value: path };
   }
 
-  private set(path: string, value: Json, entry = this.entries.get(path) ?? EMPTY_ENTRY): StoreReply {
-    const before = this.entries.get(path);
+  #set(path: string, value: Json, entry = this.#entries.get(path) ?? EMPTY_ENTRY): StoreReply {
+    const before = this.#entries.get(path);
     const growth = entryBytes(path, value) - (before ? entryBytes(path, before.value) : 0);
-    if (growth > 0 && this.bytes + growth > MAX_TREE_BYTES) return refuse('full');
-    if (before === undefined && this.entries.size >= MAX_TREE_ENTRIES) return refuse('full');
-    this.bytes += growth;
-    this.entries.set(path, { ...entry, value, version: this.nextVersion() });
-    this.notify(path);
+    if (growth > 0 && this.#bytes + growth > MAX_TREE_BYTES) return refuse('full');
+    if (before === undefined && this.#entries.size >= MAX_TREE_ENTRIES) return refuse('full');
+    this.#bytes += growth;
+    this.#entries.set(path, { ...entry, value, version: this.#nextVersion() });
+    this.#notify(path);
     return DONE;
   }
 
-  private remove(path: string): void {
-    const removed = [...this.entries].filter(([entryPath]) => entryPath === path || entryPath.startsWith(`${path}/`));
+  #remove(path: string): void {
+    const removed = [...this.#entries].filter(([entryPath]) => entryPath === path || entryPath.startsWith(`${path}/`));
     if (removed.length === 0) return;
-    this.nextVersion();
+    this.#nextVersion();
     for (const [entryPath, { value }] of removed) {
-      this.bytes -= entryBytes(entryPath, value);
-      this.entries.delete(entryPath);
-      this.notify(entryPath);
+      this.#bytes -= entryBytes(entryPath, value);
+      this.#entries.delete(entryPath);
+      this.#notify(entryPath);
     }
     const parentPath = parentOf(path);
-    const parent = this.entries.get(parentPath);
-    if (parent !== undefined) this.entries.set(parentPath, { ...parent, version: this.changeCount });
-    this.notify(parentPath);
+    const parent = this.#entries.get(parentPath);
+    if (parent !== undefined) this.#entries.set(parentPath, { ...parent, version: this.#changeCount });
+    this.#notify(parentPath);
   }
 
-  private nextVersion(): number {
-    this.changeCount = (this.changeCount % MAX_VERSION) + 1;
-    return this.changeCount;
+  #nextVersion(): number {
+    this.#changeCount = (this.#changeCount % MAX_VERSION) + 1;
+    return this.#changeCount;
   }
 
-  private notify(path: string): void {
+  #notify(path: string): void {
     for (const listener of this.listeners) listener(path);
   }
 }

@@ -57,7 +57,7 @@ const JITTER = 0.1;
 export class TimeSync implements Protocol<TimeSyncMessage> {
   /** How many times longer than usual this node waits between questions, because the class is large. */
   slowdown: () => number = () => 1;
-  private readonly host: Host<TimeSyncMessage>;
+  readonly #host: Host<TimeSyncMessage>;
   readonly #peers = new Map<NodeId, PeerClocks>();
   /** This node's own wall clock, compared with its monotonic clock. There's no delay, so there's no error. */
   readonly #ownWallClock = new ComparedClock();
@@ -65,7 +65,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
   #cancelAskTimer: Cancel = () => {};
 
   constructor(host: Host<TimeSyncMessage>) {
-    this.host = host;
+    this.#host = host;
   }
 
   start(): void {
@@ -73,7 +73,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
   }
 
   receive(from: NodeId, message: TimeSyncMessage): void {
-    const { host } = this;
+    const host = this.#host;
     const monotonic = host.monotonic();
     const wallClockMs = host.wallClock();
     if (message.type === 'answer') return this.#learn(from, message, monotonic);
@@ -105,11 +105,11 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
    */
   view(id: NodeId) {
     const peer = this.#peers.get(id);
-    const now = this.host.monotonic();
+    const now = this.#host.monotonic();
     const wallClock = peer?.wallClock.filter.best(now);
     const monotonic = peer?.monotonic.filter.best(now);
     if (!peer || !wallClock || !monotonic) return undefined;
-    const offset = wallClock.offset - (this.host.wallClock() - now);
+    const offset = wallClock.offset - (this.#host.wallClock() - now);
     const ownDrift = this.#ownWallClock.driftMeter.drift();
     return {
       id,
@@ -131,7 +131,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
   }
 
   #askNextSoon(): void {
-    const { host } = this;
+    const host = this.#host;
     const unknownCount = [...this.#peers.keys()].filter((id) => !this.#hasEnoughSamples(id)).length;
     const gapMs = unknownCount === 0 ? STEADY_PERIOD_MS : PERIOD_MS / Math.min(unknownCount, MAX_ASKS_PER_SECOND);
     this.#cancelAskTimer = host.after(gapMs * this.slowdown() * (1 + JITTER * host.random()), () => {
@@ -143,10 +143,10 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
 
   /** Samples this node's own wall clock. If it has jumped, the neighbours are told to measure it again. */
   #checkOwnWallClock(): void {
-    const at = this.host.monotonic();
-    const jumpMs = this.#ownWallClock.add({ at, offset: this.host.wallClock() - at, delay: 0, error: 0 });
+    const at = this.#host.monotonic();
+    const jumpMs = this.#ownWallClock.add({ at, offset: this.#host.wallClock() - at, delay: 0, error: 0 });
     if (jumpMs === null) return;
-    for (const id of this.host.neighbours()) this.host.send(id, { type: 'set' });
+    for (const id of this.#host.neighbours()) this.#host.send(id, { type: 'set' });
   }
 
   #hasEnoughSamples(id: NodeId): boolean {
@@ -155,7 +155,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
 
   /** Neighbours with too few samples come first, and among them the one that has waited longest. */
   #askNext(): void {
-    const now = this.host.monotonic();
+    const now = this.#host.monotonic();
     const askable = [...this.#peers].filter(([, peer]) => peer.mayAsk(now));
     const unknown = askable.filter(([id]) => !this.#hasEnoughSamples(id));
     const [first, ...others] = unknown.length > 0 ? unknown : askable;
@@ -163,7 +163,7 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
     const [id, peer] = others.reduce((a, b) => (b[1].askedAt < a[1].askedAt ? b : a), first);
     this.#questionCount += 1;
     peer.ask(this.#questionCount, now);
-    this.host.send(id, { type: 'ask', number: this.#questionCount });
+    this.#host.send(id, { type: 'ask', number: this.#questionCount });
   }
 
   #learn(from: NodeId, answer: TimeSyncAnswer, receivedAt: Milliseconds): void {
@@ -171,11 +171,11 @@ export class TimeSync implements Protocol<TimeSyncMessage> {
     const jumps = peer?.addAnswer(answer, receivedAt) ?? null;
     if (peer === undefined || jumps === null) return;
     for (const [clock, byMs] of Object.entries(jumps)) {
-      if (byMs !== null) this.host.record('jump', { peer: from, clock, byMs });
+      if (byMs !== null) this.#host.record('jump', { peer: from, clock, byMs });
     }
     const { wallClock, delayMs } = this.view(from)!;
     const { offsetMs, errorMs } = wallClock;
-    this.host.record('offset', { peer: from, offsetMs, errorMs, delayMs });
+    this.#host.record('offset', { peer: from, offsetMs, errorMs, delayMs });
   }
 }
 

@@ -33,37 +33,37 @@ export function writeHistory(history: History<CellAction>, vocabulary: HistoryVo
 }
 
 class LineWriter {
-  private readonly vocabulary: HistoryVocabulary;
+  readonly #vocabulary: HistoryVocabulary;
   /** All process names, including those that were made up. */
-  private readonly usedNames: Set<string>;
-  private readonly namesByOpenOperation = new Map<Operation<CellAction>, string>();
+  readonly #usedNames: Set<string>;
+  readonly #namesByOpenOperation = new Map<Operation<CellAction>, string>();
   /** For each process, its names that no open operation is using. */
-  private readonly freeNames = new Map<string, string[]>();
+  readonly #freeNames = new Map<string, string[]>();
 
   constructor(vocabulary: HistoryVocabulary, processes: ReadonlySet<string>) {
-    this.vocabulary = vocabulary;
-    this.usedNames = new Set(processes);
+    this.#vocabulary = vocabulary;
+    this.#usedNames = new Set(processes);
     // Readers skip the lines of the process 'nemesis', so a client with that name must get another.
     for (const process of processes) {
-      this.freeNames.set(process, process === NEMESIS ? [] : [process]);
+      this.#freeNames.set(process, process === NEMESIS ? [] : [process]);
     }
   }
 
   formatLine({ isCall, operation }: CallOrReturn): string {
     const { action, outcome } = operation;
     const type: LineType = isCall ? 'invoke' : outcome === 'unknown' ? 'info' : outcome;
-    const process = isCall ? this.acquireName(operation) : this.releaseName(operation);
-    const head = `:process ${writeEdnText(process)}, :type :${type}, :f :${this.operationName(action.kind)}`;
-    return `{${head}${this.formatKey(action)}, :value ${this.formatValue(action, isCall)}}\n`;
+    const process = isCall ? this.#acquireName(operation) : this.#releaseName(operation);
+    const head = `:process ${writeEdnText(process)}, :type :${type}, :f :${this.#operationName(action.kind)}`;
+    return `{${head}${this.#formatKey(action)}, :value ${this.#formatValue(action, isCall)}}\n`;
   }
 
-  private operationName(kind: CellAction['kind']): string {
-    for (const [word, wordKind] of this.vocabulary.kinds) if (wordKind === kind) return word;
+  #operationName(kind: CellAction['kind']): string {
+    for (const [word, wordKind] of this.#vocabulary.kinds) if (wordKind === kind) return word;
     throw new RangeError(`this model has no word for ${kind}`);
   }
 
-  private formatKey({ key }: CellAction): string {
-    const omitsKey = key === '' && !this.vocabulary.needsKeys;
+  #formatKey({ key }: CellAction): string {
+    const omitsKey = key === '' && !this.#vocabulary.needsKeys;
     return omitsKey ? '' : `, :key ${writeEdnText(key)}`;
   }
 
@@ -71,44 +71,44 @@ class LineWriter {
    * A process does one thing at a time. If it calls again before it has a reply, because its client gave up,
    * it gets another name, as in Jepsen.
    */
-  private acquireName(operation: Operation<CellAction>): string {
+  #acquireName(operation: Operation<CellAction>): string {
     const { process } = operation;
-    const name = this.freeNames.get(process)!.pop() ?? this.newName(process);
-    this.namesByOpenOperation.set(operation, name);
+    const name = this.#freeNames.get(process)!.pop() ?? this.#newName(process);
+    this.#namesByOpenOperation.set(operation, name);
     return name;
   }
 
-  private releaseName(operation: Operation<CellAction>): string {
-    const name = this.namesByOpenOperation.get(operation)!;
-    this.namesByOpenOperation.delete(operation);
-    this.freeNames.get(operation.process)!.push(name);
+  #releaseName(operation: Operation<CellAction>): string {
+    const name = this.#namesByOpenOperation.get(operation)!;
+    this.#namesByOpenOperation.delete(operation);
+    this.#freeNames.get(operation.process)!.push(name);
     return name;
   }
 
-  private newName(process: string): string {
+  #newName(process: string): string {
     let suffix = 2;
-    while (this.usedNames.has(`${process}/${suffix}`)) suffix += 1;
+    while (this.#usedNames.has(`${process}/${suffix}`)) suffix += 1;
     const name = `${process}/${suffix}`;
-    this.usedNames.add(name);
+    this.#usedNames.add(name);
     return name;
   }
 
-  private formatValue(action: CellAction, isCall: boolean): string {
+  #formatValue(action: CellAction, isCall: boolean): string {
     switch (action.kind) {
       case 'read':
-        return isCall || action.value === undefined ? 'nil' : this.formatCellValue(action.value);
+        return isCall || action.value === undefined ? 'nil' : this.#formatCellValue(action.value);
       case 'write':
       case 'append':
-        return this.formatCellValue(action.value);
+        return this.#formatCellValue(action.value);
       case 'cas':
-        return `[${this.formatCellValue(action.from)} ${this.formatCellValue(action.to)}]`;
+        return `[${this.#formatCellValue(action.from)} ${this.#formatCellValue(action.to)}]`;
       case 'delete':
         return 'nil';
     }
   }
 
-  private formatCellValue(value: CellValue): string {
-    if (value === this.vocabulary.nil) return 'nil';
+  #formatCellValue(value: CellValue): string {
+    if (value === this.#vocabulary.nil) return 'nil';
     if (value === null) throw new RangeError('this model has no nil');
     return writeEdnText(value);
   }

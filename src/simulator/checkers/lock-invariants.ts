@@ -12,7 +12,7 @@ interface LockViolation {
  */
 export class LockInvariants {
   /** The highest token that a holder of each lock has had, by the lock's name. */
-  private readonly highestTokens = new Map<unknown, number>();
+  readonly #highestTokens = new Map<unknown, number>();
 
   add(event: TraceEvent): readonly LockViolation[] {
     if (event.type !== 'annotation' || event.protocol !== 'lock') return [];
@@ -23,8 +23,8 @@ export class LockInvariants {
     if (kind === 'written' && detail['taken'] === true && token < Number(detail['newest']))
       return [{ rule: 'no stale token is taken', text: `${node} writes to ${lockName} with ${token}` }];
     if (kind !== 'held') return [];
-    const previousToken = this.highestTokens.get(lockName) ?? 0;
-    this.highestTokens.set(lockName, Math.max(previousToken, token));
+    const previousToken = this.#highestTokens.get(lockName) ?? 0;
+    this.#highestTokens.set(lockName, Math.max(previousToken, token));
     if (token > previousToken) return [];
     return [{ rule: 'tokens only rise', text: `${node} holds ${lockName} with ${token} after ${previousToken}` }];
   }

@@ -56,24 +56,24 @@ interface OpenCall {
 
 /** Matches each result with its call. A process does one thing at a time. */
 class OperationPairer {
-  private readonly vocabulary: HistoryVocabulary;
-  private readonly operations: Operation<CellAction>[] = [];
-  private readonly openCalls = new Map<string, OpenCall>();
+  readonly #vocabulary: HistoryVocabulary;
+  readonly #operations: Operation<CellAction>[] = [];
+  readonly #openCalls = new Map<string, OpenCall>();
 
   constructor(vocabulary: HistoryVocabulary) {
-    this.vocabulary = vocabulary;
+    this.#vocabulary = vocabulary;
   }
 
   addLine(line: HistoryLine, lineNumber: number): void {
     const { process, f } = line;
-    const open = this.openCalls.get(process);
+    const open = this.#openCalls.get(process);
     if (line.type === 'invoke') {
       if (open !== undefined) {
         throw new MalformedHistoryError(
           `Process ${process} asks again before it has heard of what it asked in line ${open.calledAt}.`,
         );
       }
-      this.openCalls.set(process, { action: this.parseAction(line), f, calledAt: lineNumber });
+      this.#openCalls.set(process, { action: this.#parseAction(line), f, calledAt: lineNumber });
       return;
     }
     if (open === undefined) throw new MalformedHistoryError(`Process ${process} is told what it never asked.`);
@@ -82,35 +82,35 @@ class OperationPairer {
         `Process ${process} is told of :${f}, but in line ${open.calledAt} it asked for :${open.f}.`,
       );
     }
-    this.openCalls.delete(process);
-    this.addResult(line, open, lineNumber);
+    this.#openCalls.delete(process);
+    this.#addResult(line, open, lineNumber);
   }
 
   /** Returns the history. Calls that never got a result have an unknown outcome. */
   finish(): History<CellAction> {
-    for (const [process, open] of this.openCalls) this.addUnknown(process, open);
-    return this.operations;
+    for (const [process, open] of this.#openCalls) this.#addUnknown(process, open);
+    return this.#operations;
   }
 
-  private addResult(line: HistoryLine, open: OpenCall, returnedAt: number): void {
+  #addResult(line: HistoryLine, open: OpenCall, returnedAt: number): void {
     const { process, type } = line;
     const { calledAt, action } = open;
     // `info` is Jepsen's word for an unknown outcome.
     if (type === 'info') {
-      this.addUnknown(process, open);
+      this.#addUnknown(process, open);
     } else if (type === 'ok') {
-      const answeredAction = this.withResult(line, action);
-      this.operations.push({ process, action: answeredAction, outcome: 'ok', calledAt, returnedAt });
+      const answeredAction = this.#withResult(line, action);
+      this.#operations.push({ process, action: answeredAction, outcome: 'ok', calledAt, returnedAt });
     } else if (action.kind === 'cas' && !isFailureReason(line.value)) {
       // The compare-and-set saw another value. Other failures had no effect and say nothing about the state, so they're
       // left out. `withResult` is only called for its checks.
-      this.withResult(line, action);
-      this.operations.push({ process, action, outcome: 'fail', calledAt, returnedAt });
+      this.#withResult(line, action);
+      this.#operations.push({ process, action, outcome: 'fail', calledAt, returnedAt });
     }
   }
 
-  private addUnknown(process: string, { action, calledAt }: OpenCall): void {
-    this.operations.push({
+  #addUnknown(process: string, { action, calledAt }: OpenCall): void {
+    this.#operations.push({
       process,
       action,
       outcome: 'unknown',
@@ -119,16 +119,16 @@ class OperationPairer {
     });
   }
 
-  private parseAction(line: HistoryLine): CellAction {
-    const kind = this.vocabulary.kinds.get(line.f);
+  #parseAction(line: HistoryLine): CellAction {
+    const kind = this.#vocabulary.kinds.get(line.f);
     if (kind === undefined) {
-      const knownNames = [...this.vocabulary.kinds.keys()].map((f) => `:${f}`).join(', ');
+      const knownNames = [...this.#vocabulary.kinds.keys()].map((f) => `:${f}`).join(', ');
       throw new MalformedHistoryError(`This model has no :${line.f}; it has ${knownNames}.`);
     }
-    const key = this.parseKey(line);
+    const key = this.#parseKey(line);
     if (kind === 'read' || kind === 'delete') return { kind, key };
-    if (kind === 'cas') return { kind, key, ...this.parseCasValues(line.value) };
-    const value = this.parseCellValue(line.value);
+    if (kind === 'cas') return { kind, key, ...this.#parseCasValues(line.value) };
+    const value = this.#parseCellValue(line.value);
     if (kind === 'write') return { kind, key, value };
     return { kind, key, value: value ?? '' };
   }
@@ -137,35 +137,35 @@ class OperationPairer {
    * The action with its result: a read gets its value. For other actions, the result's line must repeat the call's.
    * Throws `MalformedHistoryError` if it doesn't.
    */
-  private withResult(line: HistoryLine, calledAction: CellAction): CellAction {
-    if (this.parseKey(line) !== calledAction.key) {
+  #withResult(line: HistoryLine, calledAction: CellAction): CellAction {
+    if (this.#parseKey(line) !== calledAction.key) {
       throw new MalformedHistoryError(`Process ${line.process} is told of another key than it asked for.`);
     }
-    if (calledAction.kind === 'read') return { ...calledAction, value: this.parseCellValue(line.value) };
-    if (!isSameAction(this.parseAction(line), calledAction)) {
+    if (calledAction.kind === 'read') return { ...calledAction, value: this.#parseCellValue(line.value) };
+    if (!isSameAction(this.#parseAction(line), calledAction)) {
       throw new MalformedHistoryError(`Process ${line.process} is told of another value than it asked for.`);
     }
     return calledAction;
   }
 
-  private parseKey({ key }: HistoryLine): string {
+  #parseKey({ key }: HistoryLine): string {
     if (typeof key === 'string') return key;
-    if (!this.vocabulary.needsKeys) return '';
+    if (!this.#vocabulary.needsKeys) return '';
     throw new MalformedHistoryError('The :key is missing: a text or a number.');
   }
 
-  private parseCellValue(value: Edn): CellValue {
-    if (value === null) return this.vocabulary.nil;
+  #parseCellValue(value: Edn): CellValue {
+    if (value === null) return this.#vocabulary.nil;
     if (typeof value === 'string') return value;
     throw new MalformedHistoryError('A value is nil, a number or a text.');
   }
 
-  private parseCasValues(value: Edn): { readonly from: CellValue; readonly to: CellValue } {
+  #parseCasValues(value: Edn): { readonly from: CellValue; readonly to: CellValue } {
     if (!Array.isArray(value) || value.length !== 2) {
       throw new MalformedHistoryError('A :cas has two values: [from to].');
     }
     const [from, to] = value as [Edn, Edn];
-    return { from: this.parseCellValue(from), to: this.parseCellValue(to) };
+    return { from: this.#parseCellValue(from), to: this.#parseCellValue(to) };
   }
 }
 

@@ -70,51 +70,51 @@ class OrderSearch<State, Action> {
   readonly list: EntryList<Action>;
   unplacedSettledCount: number;
   deadEnd: DeadEnd<State, Action> | undefined;
-  private readonly model: Model<State, Action>;
-  private readonly memo: Memo<State, Action>;
-  private readonly placements: Placement<State, Action>[] = [];
-  private readonly unreadWrites: ReadonlySet<Operation<Action>>;
-  private state: State;
+  readonly #model: Model<State, Action>;
+  readonly #memo: Memo<State, Action>;
+  readonly #placements: Placement<State, Action>[] = [];
+  readonly #unreadWrites: ReadonlySet<Operation<Action>>;
+  #state: State;
 
   constructor(history: History<Action>, model: Model<State, Action>, budget: MemoryBudget) {
-    this.unreadWrites = findUnreadWrites(history, model);
-    this.list = new EntryList(history.filter((each) => each.outcome !== 'unknown' || !this.unreadWrites.has(each)));
-    this.model = model;
-    this.memo = new Memo(model, this.list, budget);
+    this.#unreadWrites = findUnreadWrites(history, model);
+    this.list = new EntryList(history.filter((each) => each.outcome !== 'unknown' || !this.#unreadWrites.has(each)));
+    this.#model = model;
+    this.#memo = new Memo(model, this.list, budget);
     this.unplacedSettledCount = this.list.settledCount;
-    this.state = model.initial;
+    this.#state = model.initial;
   }
 
   /** Places the first operation that fits, looking at the list from `startEntry` on. Returns `false` if none does. */
   advance(startEntry: ListEntry<Action> | undefined): boolean {
     if (startEntry === this.list.first) {
-      const observation = this.findObservation();
-      if (observation !== undefined) return this.tryPlace(observation, [], this.state);
+      const observation = this.#findObservation();
+      if (observation !== undefined) return this.#tryPlace(observation, [], this.#state);
     }
-    const nextUnreadWrites = this.findNextUnreadWrites();
+    const nextUnreadWrites = this.#findNextUnreadWrites();
     // While a settled operation is unplaced, its return is in the list and ends this loop.
     for (let entry = startEntry!; entry.isCall; entry = entry.next!) {
       const { operation } = entry;
       // Nobody reads the results of these writes, so their order doesn't matter, and only the first is tried.
-      if (this.unreadWrites.has(operation) && entry !== nextUnreadWrites[0]) continue;
-      const stateAfter = this.model.step(this.state, operation);
+      if (this.#unreadWrites.has(operation) && entry !== nextUnreadWrites[0]) continue;
+      const stateAfter = this.#model.step(this.#state, operation);
       if (stateAfter === undefined) continue;
-      const overwritten = this.model.overwrites(operation) ? nextUnreadWrites.filter((each) => each !== entry) : [];
-      if (this.tryPlace(entry, overwritten, stateAfter)) return true;
+      const overwritten = this.#model.overwrites(operation) ? nextUnreadWrites.filter((each) => each !== entry) : [];
+      if (this.#tryPlace(entry, overwritten, stateAfter)) return true;
     }
     return false;
   }
 
   /** Undoes placements until one may have an alternative, and returns its call. `undefined` if none has. */
   backtrack(): ListEntry<Action> | undefined {
-    for (let last = this.placements.pop(); last !== undefined; last = this.placements.pop()) {
-      this.memo.undo(last.call, last.overwritten);
+    for (let last = this.#placements.pop(); last !== undefined; last = this.#placements.pop()) {
+      this.#memo.undo(last.call, last.overwritten);
       for (const each of [...last.overwritten, last.call].reverse()) {
         this.list.unlift(each);
         if (isSettled(each)) this.unplacedSettledCount += 1;
       }
-      this.state = last.stateBefore;
-      if (!this.model.isObservation(last.call.operation)) return last.call;
+      this.#state = last.stateBefore;
+      if (!this.#model.isObservation(last.call.operation)) return last.call;
     }
     return undefined;
   }
@@ -125,45 +125,45 @@ class OrderSearch<State, Action> {
     while (entry.isCall) entry = entry.next!;
     const { operation } = entry;
     const best = this.deadEnd;
-    const length = this.placements.reduce((sum, { overwritten }) => sum + overwritten.length + 1, 0);
+    const length = this.#placements.reduce((sum, { overwritten }) => sum + overwritten.length + 1, 0);
     const isFarther =
       best === undefined ||
       operation.returnedAt > best.blocked.returnedAt ||
       (operation === best.blocked && length > best.order.length);
     if (!isFarther) return;
-    const order = this.placements.flatMap(({ call, overwritten }) =>
+    const order = this.#placements.flatMap(({ call, overwritten }) =>
       [...overwritten, call].map((each) => each.operation),
     );
-    this.deadEnd = { blocked: operation, order, state: this.state };
+    this.deadEnd = { blocked: operation, order, state: this.#state };
   }
 
   /** An observation is best placed as soon as it fits: waiting can't help, and it disturbs nobody. */
-  private findObservation(): ListEntry<Action> | undefined {
+  #findObservation(): ListEntry<Action> | undefined {
     for (let entry = this.list.first!; entry.isCall; entry = entry.next!) {
       const { operation } = entry;
-      if (!isSettled(entry) || !this.model.isObservation(operation)) continue;
-      if (this.model.step(this.state, operation) !== undefined) return entry;
+      if (!isSettled(entry) || !this.#model.isObservation(operation)) continue;
+      if (this.#model.step(this.#state, operation) !== undefined) return entry;
     }
     return undefined;
   }
 
-  private findNextUnreadWrites(): readonly ListEntry<Action>[] {
-    if (this.unreadWrites.size === 0) return [];
+  #findNextUnreadWrites(): readonly ListEntry<Action>[] {
+    if (this.#unreadWrites.size === 0) return [];
     const found: ListEntry<Action>[] = [];
     for (let entry = this.list.first!; entry.isCall; entry = entry.next!) {
-      if (this.unreadWrites.has(entry.operation)) found.push(entry);
+      if (this.#unreadWrites.has(entry.operation)) found.push(entry);
     }
     return found;
   }
 
-  private tryPlace(call: ListEntry<Action>, overwritten: readonly ListEntry<Action>[], stateAfter: State): boolean {
-    if (!this.memo.tryAdd(call, overwritten, this.state, stateAfter)) return false;
-    this.placements.push({ call, overwritten, stateBefore: this.state });
+  #tryPlace(call: ListEntry<Action>, overwritten: readonly ListEntry<Action>[], stateAfter: State): boolean {
+    if (!this.#memo.tryAdd(call, overwritten, this.#state, stateAfter)) return false;
+    this.#placements.push({ call, overwritten, stateBefore: this.#state });
     for (const each of [...overwritten, call]) {
       this.list.lift(each);
       if (isSettled(each)) this.unplacedSettledCount -= 1;
     }
-    this.state = stateAfter;
+    this.#state = stateAfter;
     return true;
   }
 }
@@ -205,40 +205,40 @@ const BYTES_PER_CHARACTER = 2;
 
 /** Limits the memory of a search. That also limits its time, because every successful step is memoised. */
 export class MemoryBudget {
-  private bytesLeft: number;
+  #bytesLeft: number;
 
   constructor(bytes: number) {
-    this.bytesLeft = bytes;
+    this.#bytesLeft = bytes;
   }
 
   charge(text: string): void {
-    this.bytesLeft -= BYTES_PER_ENTRY + BYTES_PER_CHARACTER * text.length;
+    this.#bytesLeft -= BYTES_PER_ENTRY + BYTES_PER_CHARACTER * text.length;
   }
 
   isSpent(): boolean {
-    return this.bytesLeft < 0;
+    return this.#bytesLeft < 0;
   }
 }
 
 /** The configurations that a search has tried: which operations are in the order, and their state. */
 class Memo<State, Action> {
-  private readonly model: Model<State, Action>;
-  private readonly budget: MemoryBudget;
+  readonly #model: Model<State, Action>;
+  readonly #budget: MemoryBudget;
   /**
    * The operations in the order. Those of unknown outcome have their own set, because one that is never placed would
    * leave a gap, and a set's key grows with everything after its first gap.
    */
-  private readonly settled: LinearizedSet;
-  private readonly unknown: LinearizedSet;
-  private readonly triedKeys = new Set<string>();
+  readonly #settled: LinearizedSet;
+  readonly #unknown: LinearizedSet;
+  readonly #triedKeys = new Set<string>();
   /** States are long and configurations many, so each state is stored once, under a number. */
-  private readonly stateIds = new Map<string, number>();
+  readonly #stateIds = new Map<string, number>();
 
   constructor(model: Model<State, Action>, list: EntryList<Action>, budget: MemoryBudget) {
-    this.model = model;
-    this.budget = budget;
-    this.settled = new LinearizedSet(list.settledCount);
-    this.unknown = new LinearizedSet(list.unknownCount);
+    this.#model = model;
+    this.#budget = budget;
+    this.#settled = new LinearizedSet(list.settledCount);
+    this.#unknown = new LinearizedSet(list.unknownCount);
   }
 
   /** Adds these operations to the configuration. Returns `false`, and changes nothing, if that isn't worth trying. */
@@ -250,38 +250,38 @@ class Memo<State, Action> {
   ): boolean {
     if (call.operation.outcome === 'unknown') {
       // An operation of unknown outcome can be left out if it changes nothing.
-      if (this.stateId(stateAfter) === this.stateId(stateBefore)) return false;
+      if (this.#stateId(stateAfter) === this.#stateId(stateBefore)) return false;
       // Of two such operations with the same action, the earlier one is placed first.
-      if (call.duplicate !== undefined && !this.unknown.has(call.duplicate.index)) return false;
+      if (call.duplicate !== undefined && !this.#unknown.has(call.duplicate.index)) return false;
     }
-    for (const each of overwritten) this.settled.add(each.index);
-    this.linearizedSetFor(call).add(call.index);
-    const key = `${this.stateId(stateAfter)}:${this.unknown.key()}:${this.settled.key()}`;
-    if (this.triedKeys.has(key)) {
+    for (const each of overwritten) this.#settled.add(each.index);
+    this.#linearizedSetFor(call).add(call.index);
+    const key = `${this.#stateId(stateAfter)}:${this.#unknown.key()}:${this.#settled.key()}`;
+    if (this.#triedKeys.has(key)) {
       this.undo(call, overwritten);
       return false;
     }
-    this.triedKeys.add(key);
-    this.budget.charge(key);
+    this.#triedKeys.add(key);
+    this.#budget.charge(key);
     return true;
   }
 
   undo(call: ListEntry<Action>, overwritten: readonly ListEntry<Action>[]): void {
-    this.linearizedSetFor(call).delete(call.index);
-    for (const each of overwritten) this.settled.delete(each.index);
+    this.#linearizedSetFor(call).delete(call.index);
+    for (const each of overwritten) this.#settled.delete(each.index);
   }
 
-  private linearizedSetFor({ operation }: ListEntry<Action>): LinearizedSet {
-    return operation.outcome === 'unknown' ? this.unknown : this.settled;
+  #linearizedSetFor({ operation }: ListEntry<Action>): LinearizedSet {
+    return operation.outcome === 'unknown' ? this.#unknown : this.#settled;
   }
 
-  private stateId(state: State): number {
-    const stateKey = this.model.stateKey(state);
-    let id = this.stateIds.get(stateKey);
+  #stateId(state: State): number {
+    const stateKey = this.#model.stateKey(state);
+    let id = this.#stateIds.get(stateKey);
     if (id === undefined) {
-      id = this.stateIds.size;
-      this.stateIds.set(stateKey, id);
-      this.budget.charge(stateKey);
+      id = this.#stateIds.size;
+      this.#stateIds.set(stateKey, id);
+      this.#budget.charge(stateKey);
     }
     return id;
   }
@@ -296,34 +296,34 @@ const FULL_WORD = 0xffff;
  * Operations are placed roughly in order, so the first words are full and the last ones empty. `key` leaves out both.
  */
 class LinearizedSet {
-  private readonly words: Uint16Array;
+  readonly #words: Uint16Array;
   /** All words before this one are full. */
-  private fullWordCount = 0;
+  #fullWordCount = 0;
 
   constructor(size: number) {
-    this.words = new Uint16Array(Math.ceil(size / WORD_BITS));
+    this.#words = new Uint16Array(Math.ceil(size / WORD_BITS));
   }
 
   add(index: number): void {
-    this.words[index >> 4]! |= 1 << (index & 15);
-    while (this.words[this.fullWordCount] === FULL_WORD) this.fullWordCount += 1;
+    this.#words[index >> 4]! |= 1 << (index & 15);
+    while (this.#words[this.#fullWordCount] === FULL_WORD) this.#fullWordCount += 1;
   }
 
   delete(index: number): void {
     const word = index >> 4;
-    this.words[word]! &= ~(1 << (index & 15));
-    if (word < this.fullWordCount) this.fullWordCount = word;
+    this.#words[word]! &= ~(1 << (index & 15));
+    if (word < this.#fullWordCount) this.#fullWordCount = word;
   }
 
   has(index: number): boolean {
-    return (this.words[index >> 4]! & (1 << (index & 15))) !== 0;
+    return (this.#words[index >> 4]! & (1 << (index & 15))) !== 0;
   }
 
   /** The same text for two sets of one size exactly if they're equal. */
   key(): string {
-    let end = this.words.length;
-    while (end > this.fullWordCount && this.words[end - 1] === 0) end -= 1;
-    return `${this.fullWordCount}:${String.fromCharCode(...this.words.subarray(this.fullWordCount, end))}`;
+    let end = this.#words.length;
+    while (end > this.#fullWordCount && this.#words[end - 1] === 0) end -= 1;
+    return `${this.#fullWordCount}:${String.fromCharCode(...this.#words.subarray(this.#fullWordCount, end))}`;
   }
 }
 
@@ -380,22 +380,22 @@ class EntryList<Action> {
   }
 
   lift(call: ListEntry<Action>): void {
-    this.unlink(call);
-    if (call.returnEntry !== undefined) this.unlink(call.returnEntry);
+    this.#unlink(call);
+    if (call.returnEntry !== undefined) this.#unlink(call.returnEntry);
   }
 
   unlift(call: ListEntry<Action>): void {
-    if (call.returnEntry !== undefined) this.relink(call.returnEntry);
-    this.relink(call);
+    if (call.returnEntry !== undefined) this.#relink(call.returnEntry);
+    this.#relink(call);
   }
 
-  private unlink({ previous, next }: ListEntry<Action>): void {
+  #unlink({ previous, next }: ListEntry<Action>): void {
     if (previous === undefined) this.first = next;
     else previous.next = next;
     if (next !== undefined) next.previous = previous;
   }
 
-  private relink(entry: ListEntry<Action>): void {
+  #relink(entry: ListEntry<Action>): void {
     if (entry.previous === undefined) this.first = entry;
     else entry.previous.next = entry;
     if (entry.next !== undefined) entry.next.previous = entry;

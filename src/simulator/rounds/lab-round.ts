@@ -235,185 +235,190 @@ export function playRound(
 
 /** Does for one opened lab what the teacher's page and the server do in a real class. */
 class SimulatedActivity {
-  private readonly lab: TeamLab;
-  private readonly settings: object;
-  private readonly conditions: RoundConditions;
-  private readonly random: Random;
+  readonly #lab: TeamLab;
+  readonly #settings: object;
+  readonly #conditions: RoundConditions;
+  readonly #random: Random;
   /** Decides, for each node, which of its reports are lost, and how long they take. */
-  private readonly reportRandom: RandomByLabel;
+  readonly #reportRandom: RandomByLabel;
   /** Decides, for each node, when it learns of a change to the round. */
-  private readonly assignmentRandom: RandomByLabel;
-  private readonly choiceRandom: RandomByLabel;
-  private readonly steering: Steering;
+  readonly #assignmentRandom: RandomByLabel;
+  readonly #choiceRandom: RandomByLabel;
+  readonly #steering: Steering;
   /** The extra delays that have been drawn, by link and period. */
-  private readonly extraDelays = new Map<string, Milliseconds>();
-  private readonly hash = new TraceHash();
-  private readonly cluster: Cluster<LabNode>;
-  private round: Round | null = null;
+  readonly #extraDelays = new Map<string, Milliseconds>();
+  readonly #hash = new TraceHash();
+  readonly #cluster: Cluster<LabNode>;
+  #round: Round | null = null;
   /** What the teacher's page knows of the round, from the reports that have reached it. */
-  private roundState: RoundState | null = null;
+  #roundState: RoundState | null = null;
   /** The first node's Raft, which creates the cluster's first configuration. Null unless the lab uses the tree. */
-  private bootstrappingRaft: ReconfigurableRaft | null = null;
+  #bootstrappingRaft: ReconfigurableRaft | null = null;
   /** By the student's `place` (their index among all players) and the question. */
-  private readonly questions = new Map<string, AskedQuestion>();
+  readonly #questions = new Map<string, AskedQuestion>();
   /** The newest reports, by node and kind. */
-  private readonly newestReports = new Map<string, TraceEvent>();
+  readonly #newestReports = new Map<string, TraceEvent>();
   /** By node and message type, called as soon as that node sends such a message. */
-  private readonly crashTriggers = new Map<string, () => void>();
-  private readonly absences: string[] = [];
-  private readonly trace = new TraceIndex();
+  readonly #crashTriggers = new Map<string, () => void>();
+  readonly #absences: string[] = [];
+  readonly #trace = new TraceIndex();
   /** Each change of the faults on the links, for the story. */
-  private readonly ruleChanges: AppliedRules[] = [];
+  readonly #ruleChanges: AppliedRules[] = [];
   /** The script's current step, the faults that it has put on links, and the nodes that have left. */
-  private progress: RoundProgress = { step: 0, cues: {}, links: [], gone: [] };
+  #progress: RoundProgress = { step: 0, cues: {}, links: [], gone: [] };
 
   constructor(lab: TeamLab, settings: object, seed: number, conditions: RoundConditions) {
-    this.lab = lab;
+    this.#lab = lab;
     // A real class's recorded round keeps its settings, even with `isBrief`.
-    this.settings =
+    this.#settings =
       conditions.isBrief && !conditions.recorded ? { ...settings, ...lab.simulatedWith?.briefly } : settings;
-    this.conditions = conditions;
-    this.random = new Random(`${lab.name} ${JSON.stringify(settings)} ${seed}`);
+    this.#conditions = conditions;
+    this.#random = new Random(`${lab.name} ${JSON.stringify(settings)} ${seed}`);
     // The labels of the forks are part of the seed, so renaming one would change every run.
-    this.reportRandom = new RandomByLabel(this.random.fork('telling'));
-    this.assignmentRandom = new RandomByLabel(this.random.fork('documents'));
-    this.choiceRandom = new RandomByLabel(this.random.fork('choices'));
-    const jitters = new RandomByLabel(this.random.fork('delays'));
-    this.steering = new Steering(lab, conditions, new RandomByLabel(this.random.fork('luck')));
-    this.cluster = new Cluster<LabNode>({
+    this.#reportRandom = new RandomByLabel(this.#random.fork('telling'));
+    this.#assignmentRandom = new RandomByLabel(this.#random.fork('documents'));
+    this.#choiceRandom = new RandomByLabel(this.#random.fork('choices'));
+    const jitters = new RandomByLabel(this.#random.fork('delays'));
+    this.#steering = new Steering(lab, conditions, new RandomByLabel(this.#random.fork('luck')));
+    this.#cluster = new Cluster<LabNode>({
       nodes: conditions.nodes,
       ...(conditions.group && { ids: conditions.group }),
       ...(conditions.recorded && { ids: conditions.recorded.groups.flat() }),
-      seed: `${this.random.next()}`,
+      seed: `${this.#random.next()}`,
       // Recorded arrival times already include the wait for the disk.
       maxWriteMs: conditions.recorded ? 0 : MAX_DISK_WRITE_MS,
-      trace: (event) => this.handleEvent(event),
+      trace: (event) => this.#handleEvent(event),
       // Each link has its own random numbers, so that losing a message doesn't change the delays on other links.
       delay: (from, to) =>
-        LINK_DELAY_MS.min + LINK_DELAY_MS.jitter * jitters.next(`${from} ${to}`) + this.extraDelayMs(`${from} ${to}`),
-      steer: this.steering.steer,
+        LINK_DELAY_MS.min + LINK_DELAY_MS.jitter * jitters.next(`${from} ${to}`) + this.#extraDelayMs(`${from} ${to}`),
+      steer: this.#steering.steer,
       protocols: (node, incarnation, index) => {
         let services: NodeServices = {};
-        const overrides = this.overridesFor(index, incarnation);
+        const overrides = this.#overridesFor(index, incarnation);
         const labNode = node.add(protocolDefinitionOf(lab, { isSimulated: true, overrides, services: () => services }));
-        services = this.addServices(node);
-        if (incarnation > 1) this.sendAssignment(index);
+        services = this.#addServices(node);
+        if (incarnation > 1) this.#sendAssignment(index);
         return labNode;
       },
     });
-    if (!this.linksOnlyTeams) this.cluster.linkAll();
+    if (!this.#linksOnlyTeams) this.#cluster.linkAll();
     // In a real class, the first node that needs the tree bootstraps Raft.
-    this.cluster.members[0]!.node.dispatch(() => this.bootstrappingRaft?.foundConfiguration());
+    this.#cluster.members[0]!.node.dispatch(() => this.#bootstrappingRaft?.foundConfiguration());
   }
 
   play(): SimulatedRoundResult {
-    const { lab, cluster } = this;
+    const lab = this.#lab;
+    const cluster = this.#cluster;
     const allIds = cluster.members.map(({ id }) => id);
-    const ids = shuffled(allIds, this.random.fork('cast').next);
+    const ids = shuffled(allIds, this.#random.fork('cast').next);
     if (lab.uses?.tree) cluster.time.runFor(ELECTION_HEAD_START_MS);
-    if (this.conditions.hasPlayedBefore) {
+    if (this.#conditions.hasPlayedBefore) {
       // Start a round, and abort it after one to four seconds.
-      this.beginRound(EARLIER_ROUND_NUMBER, [...ids].reverse());
-      cluster.time.runFor(1_000 + 3_000 * this.random.fork('before').next());
+      this.#beginRound(EARLIER_ROUND_NUMBER, [...ids].reverse());
+      cluster.time.runFor(1_000 + 3_000 * this.#random.fork('before').next());
     }
-    const removedId = this.playEarlierRoundAndRemoveNode(ids);
-    this.beginRound(
+    const removedId = this.#playEarlierRoundAndRemoveNode(ids);
+    this.#beginRound(
       MAIN_ROUND_NUMBER,
       ids.filter((id) => id !== removedId),
     );
-    this.scheduleAbsences();
-    this.replayFailures();
-    const stuckStep = this.runScript();
-    if (stuckStep === null && this.conditions.playsOn) this.playOn();
+    this.#scheduleAbsences();
+    this.#replayFailures();
+    const stuckStep = this.#runScript();
+    if (stuckStep === null && this.#conditions.playsOn) this.#playOn();
     // A page recomputes the result whenever a report arrives, so late ones still count.
-    for (const event of this.newestReports.values()) this.roundState!.add(event);
-    const groups = this.roundState!.groups();
-    const messages = this.steering.messagesAt(cluster.time.now());
+    for (const event of this.#newestReports.values()) this.#roundState!.add(event);
+    const groups = this.#roundState!.groups();
+    const messages = this.#steering.messagesAt(cluster.time.now());
     return {
       groups,
-      hash: this.hash.hex,
+      hash: this.#hash.hex,
       stuckStep,
-      absences: this.absences,
-      storyOf: (build) => storyOf(this.tracedRound(messages), groups, build),
+      absences: this.#absences,
+      storyOf: (build) => storyOf(this.#tracedRound(messages), groups, build),
       seenOf: (someGroups) => ({
-        ...seenIn(this.tracedRound(messages), someGroups),
-        run: this.runToShow(someGroups[0]),
+        ...seenIn(this.#tracedRound(messages), someGroups),
+        run: this.#runToShow(someGroups[0]),
       }),
-      startingGroups: this.round!.groups,
+      startingGroups: this.#round!.groups,
       messages,
-      questions: [...this.questions.values()],
-      players: this.round!.groups.flat(),
-      nameOf: this.nameOf,
+      questions: [...this.#questions.values()],
+      players: this.#round!.groups.flat(),
+      nameOf: this.#nameOf,
     };
   }
 
   /** Returns the node that was removed from the class. Null if there was no earlier round. */
-  private playEarlierRoundAndRemoveNode(ids: readonly NodeId[]): NodeId | null {
-    const { duringEarlierRound } = this.conditions;
+  #playEarlierRoundAndRemoveNode(ids: readonly NodeId[]): NodeId | null {
+    const { duringEarlierRound } = this.#conditions;
     if (duringEarlierRound === undefined) return null;
-    this.beginRound(EARLIER_ROUND_NUMBER, ids);
-    const removedId = duringEarlierRound(this.cluster, this.round!);
-    this.cluster.members[this.indexOf(removedId)]!.crash();
+    this.#beginRound(EARLIER_ROUND_NUMBER, ids);
+    const removedId = duringEarlierRound(this.#cluster, this.#round!);
+    this.#cluster.members[this.#indexOf(removedId)]!.crash();
     return removedId;
   }
 
-  private readonly nameOf = (id: NodeId): string => {
-    const { recorded, names } = this.conditions;
-    const givenName = recorded?.names[id] ?? (names?.[this.round!.groups.flat().indexOf(id)] || undefined);
-    return givenName ?? NAMES[this.indexOf(id) % NAMES.length]!;
+  readonly #nameOf = (id: NodeId): string => {
+    const { recorded, names } = this.#conditions;
+    const givenName = recorded?.names[id] ?? (names?.[this.#round!.groups.flat().indexOf(id)] || undefined);
+    return givenName ?? NAMES[this.#indexOf(id) % NAMES.length]!;
   };
 
-  private runToShow(group: PlayerGroup<AnyLabTypes>): Timeline | undefined {
-    const run = this.lab.uses?.simulator?.runToShow(group);
+  #runToShow(group: PlayerGroup<AnyLabTypes>): Timeline | undefined {
+    const run = this.#lab.uses?.simulator?.runToShow(group);
     return run
-      ? this.models.timelineOfRun(this.settings as Assumptions, this.innerSimulationNumber(run.number))
+      ? this.#models.timelineOfRun(this.#settings as Assumptions, this.#innerSimulationNumber(run.number))
       : undefined;
   }
 
-  private tracedRound(messages: readonly NumberedMessage[]): TracedRound {
-    const { lab, settings, trace, ruleChanges, nameOf } = this;
+  #tracedRound(messages: readonly NumberedMessage[]): TracedRound {
+    const lab = this.#lab;
+    const settings = this.#settings;
+    const trace = this.#trace;
+    const ruleChanges = this.#ruleChanges;
+    const nameOf = this.#nameOf;
     // `simulated` finds a message of the trace (a `Flight`) in `messages`. `message` is the sender's number for it.
     const byKey = new Map(messages.map((message) => [message.key, message]));
     const simulated = ({ from, send, message }: Flight) => byKey.get(`${from}.${send.incarnation}.${message}`)!;
-    return { lab, settings, trace, rules: ruleChanges, nameOf, simulated, number: this.round!.number };
+    return { lab, settings, trace, rules: ruleChanges, nameOf, simulated, number: this.#round!.number };
   }
 
-  private extraDelayMs(link: string): Milliseconds {
-    if (!this.conditions.hasUnevenLinks) return 0;
-    const key = `${link} ${Math.floor(this.cluster.time.now() / EXTRA_DELAY_PERIOD_MS)}`;
-    const delayMs = this.extraDelays.get(key) ?? pickRandom(EXTRA_DELAYS_MS, this.random.fork(`slow ${key}`).next);
-    this.extraDelays.set(key, delayMs);
+  #extraDelayMs(link: string): Milliseconds {
+    if (!this.#conditions.hasUnevenLinks) return 0;
+    const key = `${link} ${Math.floor(this.#cluster.time.now() / EXTRA_DELAY_PERIOD_MS)}`;
+    const delayMs = this.#extraDelays.get(key) ?? pickRandom(EXTRA_DELAYS_MS, this.#random.fork(`slow ${key}`).next);
+    this.#extraDelays.set(key, delayMs);
     return delayMs;
   }
 
   /** Runs the simulations of a lab that uses the `simulator` service. */
-  private get models(): SystemModels {
-    const models = this.lab.uses?.simulator?.models;
-    if (models === undefined) throw new Error(`${this.lab.name} needs the system models: see withSystemModels.`);
+  get #models(): SystemModels {
+    const models = this.#lab.uses?.simulator?.models;
+    if (models === undefined) throw new Error(`${this.#lab.name} needs the system models: see withSystemModels.`);
     return models;
   }
 
-  private innerSimulationNumber(number: number): number {
-    return this.conditions.isBrief ? number % SHORT_CUTS.distinctRuns : number;
+  #innerSimulationNumber(number: number): number {
+    return this.#conditions.isBrief ? number % SHORT_CUTS.distinctRuns : number;
   }
 
-  private beginRound(number: number, ids: readonly NodeId[]): void {
-    const secretRandom = this.random.fork(`secret ${number}`).next;
-    const { inTeams = false, recorded, group: givenGroup } = this.conditions;
-    const sizes = groupSizes(this.lab, this.settings, ids.length, inTeams ? teamSize(ids.length) : ids.length);
+  #beginRound(number: number, ids: readonly NodeId[]): void {
+    const secretRandom = this.#random.fork(`secret ${number}`).next;
+    const { inTeams = false, recorded, group: givenGroup } = this.#conditions;
+    const sizes = groupSizes(this.#lab, this.#settings, ids.length, inTeams ? teamSize(ids.length) : ids.length);
     const groups = recorded?.groups ?? (givenGroup ? [givenGroup] : divideIntoGroups(sizes, ids));
-    const isLinked = this.linksAmong(ids);
-    const round = newRound(this.lab, number, this.settings, groups, secretRandom, isLinked);
-    this.round = recorded ? { ...round, secrets: recorded.secrets } : round;
-    if (this.linksOnlyTeams) for (const group of groups) this.linkGroup(group, isLinked);
-    this.steering.beganAt = this.cluster.time.now();
-    this.roundState = new RoundState(this.lab, this.round);
-    this.cluster.members.forEach((_member, index) => this.sendAssignment(index));
+    const isLinked = this.#linksAmong(ids);
+    const round = newRound(this.#lab, number, this.#settings, groups, secretRandom, isLinked);
+    this.#round = recorded ? { ...round, secrets: recorded.secrets } : round;
+    if (this.#linksOnlyTeams) for (const group of groups) this.#linkGroup(group, isLinked);
+    this.#steering.beganAt = this.#cluster.time.now();
+    this.#roundState = new RoundState(this.#lab, this.#round);
+    this.#cluster.members.forEach((_member, index) => this.#sendAssignment(index));
   }
 
   /** Whether the class is too large for a full mesh, and plays in teams. */
-  private get isLargeClass(): boolean {
-    const { nodes, inTeams = false } = this.conditions;
+  get #isLargeClass(): boolean {
+    const { nodes, inTeams = false } = this.#conditions;
     return inTeams && !isFullMesh(nodes, DEFAULT_OPTIONS);
   }
 
@@ -421,87 +426,87 @@ class SimulatedActivity {
    * In a large class, only the nodes of a team are linked, unless the lab uses the tree: Raft needs links across the
    * whole class.
    */
-  private get linksOnlyTeams(): boolean {
-    return this.isLargeClass && !this.lab.uses?.tree;
+  get #linksOnlyTeams(): boolean {
+    return this.#isLargeClass && !this.#lab.uses?.tree;
   }
 
   /** The members of a group are all linked, unless that's a whole large class. Then it has the overlay's rings. */
-  private linksAmong(ids: readonly NodeId[]): IsLinked {
-    if (!this.isLargeClass || !playsOverOverlay(this.lab)) return () => true;
+  #linksAmong(ids: readonly NodeId[]): IsLinked {
+    if (!this.#isLargeClass || !playsOverOverlay(this.#lab)) return () => true;
     const othersOf = (self: NodeId) => ids.filter((id) => id !== self);
     const successors = new Map(ids.map((id) => [id, ringSuccessors(id, othersOf(id), DEFAULT_OPTIONS, () => true)]));
     return (a, b) => successors.get(a)!.has(b) || successors.get(b)!.has(a);
   }
 
-  private linkGroup(group: readonly NodeId[], isLinked: IsLinked): void {
-    const nodes = group.map((id) => ({ id, index: this.indexOf(id) }));
+  #linkGroup(group: readonly NodeId[], isLinked: IsLinked): void {
+    const nodes = group.map((id) => ({ id, index: this.#indexOf(id) }));
     for (const a of nodes)
-      for (const b of nodes) if (a.index < b.index && isLinked(a.id, b.id)) this.cluster.link(a.index, b.index);
-    this.cluster.time.runFor(0);
+      for (const b of nodes) if (a.index < b.index && isLinked(a.id, b.id)) this.#cluster.link(a.index, b.index);
+    this.#cluster.time.runFor(0);
   }
 
   /** Returns the label of the step that never ended. Null if all did, or if everybody has left. */
-  private runScript(): string | null {
-    const { time } = this.cluster;
+  #runScript(): string | null {
+    const { time } = this.#cluster;
     let stuckDeadline = time.now() + MAX_STEP_MS;
-    const recordedEnd = time.now() + (this.conditions.recorded?.durationMs ?? 0);
+    const recordedEnd = time.now() + (this.#conditions.recorded?.durationMs ?? 0);
     let lastSituation = '';
     let isOver = false;
     for (;;) {
-      const { step } = this.progress;
+      const { step } = this.#progress;
       // Most of the time nothing has been reported, and then the script can't move either.
-      const situation = `${step} ${this.roundState!.revision}`;
-      if (situation !== lastSituation) isOver = this.advanceScript() || this.roundState!.groups().length === 0;
+      const situation = `${step} ${this.#roundState!.revision}`;
+      if (situation !== lastSituation) isOver = this.#advanceScript() || this.#roundState!.groups().length === 0;
       lastSituation = situation;
       if (isOver && time.now() >= recordedEnd) return null;
-      if (this.progress.step > step) {
+      if (this.#progress.step > step) {
         stuckDeadline = time.now() + MAX_STEP_MS;
         continue;
       }
-      if (time.now() >= stuckDeadline) return scriptOf(this.lab, this.settings)[step]!.label;
+      if (time.now() >= stuckDeadline) return scriptOf(this.#lab, this.#settings)[step]!.label;
       time.runFor(isOver ? Math.min(POLL_EVERY_MS, recordedEnd - time.now()) : POLL_EVERY_MS);
       // This is true once in each `REPORT_POLL_MS`.
       if (time.now() % REPORT_POLL_MS < POLL_EVERY_MS)
-        for (const event of this.newestReports.values())
-          if (this.reportRandom.next(event.node) >= this.conditions.reportLossShare) this.roundState!.add(event);
+        for (const event of this.#newestReports.values())
+          if (this.#reportRandom.next(event.node) >= this.#conditions.reportLossShare) this.#roundState!.add(event);
     }
   }
 
   /** When a class sees its result, the lab's link rules are lifted, but its protocol still runs. */
-  private playOn(): void {
-    this.cluster.setRules([]);
-    this.cluster.time.runFor(PLAY_ON_MS);
+  #playOn(): void {
+    this.#cluster.setRules([]);
+    this.#cluster.time.runFor(PLAY_ON_MS);
   }
 
   /** Does what the teacher's page does after every report. Returns whether the round is over. */
-  private advanceScript(): boolean {
-    const { cues, links, gone } = this.progress;
-    const { progress, orders, isOver } = advanceScript(this.lab, this.settings, this.progress, this.roundState!);
-    this.progress = progress;
-    this.conditions.onProgress?.(this.round!, progress);
+  #advanceScript(): boolean {
+    const { cues, links, gone } = this.#progress;
+    const { progress, orders, isOver } = advanceScript(this.#lab, this.#settings, this.#progress, this.#roundState!);
+    this.#progress = progress;
+    this.#conditions.onProgress?.(this.#round!, progress);
     if (JSON.stringify([progress.cues, progress.links, progress.gone]) !== JSON.stringify([cues, links, gone]))
-      this.announceProgress();
-    if (!this.replaysFailures) for (const order of orders) this.executeOrder(order);
+      this.#announceProgress();
+    if (!this.#replaysFailures) for (const order of orders) this.#executeOrder(order);
     return isOver;
   }
 
   /** Applies the faults that the script has put on links, and tells every node its cue, and who has left. */
-  private announceProgress(): void {
-    const { links } = this.progress;
-    this.cluster.setRules(links);
-    this.ruleChanges.push({ at: this.cluster.time.now(), links });
-    this.cluster.members.forEach((_member, index) => this.sendAssignment(index));
+  #announceProgress(): void {
+    const { links } = this.#progress;
+    this.#cluster.setRules(links);
+    this.#ruleChanges.push({ at: this.#cluster.time.now(), links });
+    this.#cluster.members.forEach((_member, index) => this.#sendAssignment(index));
   }
 
-  private addServices(node: Node): NodeServices {
-    const { tree, board, simulator } = this.lab.uses ?? {};
+  #addServices(node: Node): NodeServices {
+    const { tree, board, simulator } = this.#lab.uses ?? {};
     const simulate = (assumptions: Assumptions, run: number, onEnd: (ending: object) => void) => {
-      const ending = this.models.endingOf(assumptions, this.innerSimulationNumber(run));
-      this.cluster.time.after(INNER_SIMULATION_MS, () => node.dispatch(() => onEnd(ending)));
+      const ending = this.#models.endingOf(assumptions, this.#innerSimulationNumber(run));
+      this.#cluster.time.after(INNER_SIMULATION_MS, () => node.dispatch(() => onEnd(ending)));
     };
     return {
-      ...(tree && { tree: this.addTree(node) }),
-      ...(board && { board: this.addBoard(node) }),
+      ...(tree && { tree: this.#addTree(node) }),
+      ...(board && { board: this.#addBoard(node) }),
       ...(simulator && { simulator: simulate }),
     };
   }
@@ -510,12 +515,12 @@ class SimulatedActivity {
    * A large class that uses the tree is a full mesh here, and each edit of the board would cross all of its links:
    * 11,000 with 150 nodes. So its boards only sync within their teams, as they do in every other large simulated class.
    */
-  private addBoard(node: Node): NonNullable<NodeServices['board']> {
+  #addBoard(node: Node): NonNullable<NodeServices['board']> {
     // Every board runs last write wins and Netsplit's own CRDTs. A lab may ask for more merge algorithms.
-    const names = new Set(['lww', 'crdt', ...(this.lab.uses?.board?.extraMergeEngines ?? [])] as const);
+    const names = new Set(['lww', 'crdt', ...(this.#lab.uses?.board?.extraMergeEngines ?? [])] as const);
     const board = boardProtocolOf([...names].flatMap((name) => ENGINES[name] ?? []));
-    if (!this.isLargeClass || this.linksOnlyTeams) return node.add(board);
-    const teamOf = (id: NodeId) => this.round?.groups.find((group) => group.includes(id)) ?? [];
+    if (!this.#isLargeClass || this.#linksOnlyTeams) return node.add(board);
+    const teamOf = (id: NodeId) => this.#round?.groups.find((group) => group.includes(id)) ?? [];
     return node.add({
       ...board,
       create: (host) =>
@@ -523,10 +528,10 @@ class SimulatedActivity {
     });
   }
 
-  private addTree(node: Node): NonNullable<NodeServices['tree']> {
+  #addTree(node: Node): NonNullable<NodeServices['tree']> {
     const { elections: raft, kv } = addRaftStore(node);
-    if (this.conditions.isBrief) raft.setOptions({ election: null, electionSlowness: SHORT_CUTS.electionSlowness });
-    this.bootstrappingRaft ??= raft;
+    if (this.#conditions.isBrief) raft.setOptions({ election: null, electionSlowness: SHORT_CUTS.electionSlowness });
+    this.#bootstrappingRaft ??= raft;
     return kv.retryingTree;
   }
 
@@ -534,14 +539,14 @@ class SimulatedActivity {
    * Fixes a node's random numbers, timers and choices to those of the recorded round, if there is one. Otherwise its
    * student chooses as `conditions.actions` say, or by habit.
    */
-  private overridesFor(index: number, incarnation: number): Overrides {
-    const id = this.conditions.recorded?.groups.flat()[index];
-    if (id === undefined) return { decide: (question, alternatives) => this.decide(index, question, alternatives) };
-    const recorded = this.recordedIncarnation(index, incarnation);
+  #overridesFor(index: number, incarnation: number): Overrides {
+    const id = this.#conditions.recorded?.groups.flat()[index];
+    if (id === undefined) return { decide: (question, alternatives) => this.#decide(index, question, alternatives) };
+    const recorded = this.#recordedIncarnation(index, incarnation);
     const choicesLeft = [...(recorded?.choices ?? [])];
     return {
       ...(recorded && { seed: recorded.seed }),
-      actualDelayOf: (delay) => delay + this.steering.timerLatenessMs(id, this.cluster.time.now() + delay),
+      actualDelayOf: (delay) => delay + this.#steering.timerLatenessMs(id, this.#cluster.time.now() + delay),
       decide: (question) => {
         const choiceIndex = choicesLeft.findIndex((choice) => choice.question === question);
         return choiceIndex < 0 ? undefined : choicesLeft.splice(choiceIndex, 1)[0];
@@ -549,49 +554,49 @@ class SimulatedActivity {
     };
   }
 
-  private decide(index: number, question: string, alternatives: readonly Json[]): PlannedChoice | undefined {
+  #decide(index: number, question: string, alternatives: readonly Json[]): PlannedChoice | undefined {
     if (question === CUE) return undefined;
-    const place = this.round!.groups.flat().indexOf(this.cluster.members[index]!.id);
+    const place = this.#round!.groups.flat().indexOf(this.#cluster.members[index]!.id);
     const key = `${place} ${question}`;
-    if (!this.questions.has(key)) this.questions.set(key, { place, question, alternatives });
-    const action = this.conditions.actions
+    if (!this.#questions.has(key)) this.#questions.set(key, { place, question, alternatives });
+    const action = this.#conditions.actions
       ?.filter(isChoice)
       .find((each) => each.place === place && each.question === question && isAmong(alternatives, each.choice));
     if (action) return { choice: action.choice, afterMs: CHOICE_DELAYS_MS[action.pace] };
-    return this.conditions.studentsChooseByHabit ? this.decideByHabit(place, alternatives) : undefined;
+    return this.#conditions.studentsChooseByHabit ? this.#decideByHabit(place, alternatives) : undefined;
   }
 
-  private decideByHabit(place: number, alternatives: readonly Json[]): PlannedChoice {
-    const habit = pickRandom(HABITS, this.random.fork(`habit ${place}`).next);
+  #decideByHabit(place: number, alternatives: readonly Json[]): PlannedChoice {
+    const habit = pickRandom(HABITS, this.#random.fork(`habit ${place}`).next);
     if (habit === 'never') return { choice: null, afterMs: TEACHER_WAITS_MS };
-    const random = () => this.choiceRandom.next(`${place}`);
+    const random = () => this.#choiceRandom.next(`${place}`);
     const promptMs = PROMPT_CHOICE_MS.min + (PROMPT_CHOICE_MS.max - PROMPT_CHOICE_MS.min) * random();
     return { choice: pickRandom(alternatives, random), afterMs: habit === 'late' ? CHOICE_DELAYS_MS.late : promptMs };
   }
 
   /** Tells a node its group and its secret (such as being a traitor), after a random delay or as recorded. */
-  private sendAssignment(index: number): void {
-    const { time, members } = this.cluster;
-    const recordedStartMs = this.recordedIncarnation(index, members[index]?.incarnation ?? 1)?.startMs;
-    const randomArrival = time.now() + MAX_ASSIGNMENT_DELAY_MS * this.assignmentRandom.next(`${index}`);
+  #sendAssignment(index: number): void {
+    const { time, members } = this.#cluster;
+    const recordedStartMs = this.#recordedIncarnation(index, members[index]?.incarnation ?? 1)?.startMs;
+    const randomArrival = time.now() + MAX_ASSIGNMENT_DELAY_MS * this.#assignmentRandom.next(`${index}`);
     time.at(
-      recordedStartMs === undefined ? randomArrival : Math.max(time.now(), this.steering.beganAt + recordedStartMs),
+      recordedStartMs === undefined ? randomArrival : Math.max(time.now(), this.#steering.beganAt + recordedStartMs),
       () => {
-        const { id, node, protocols } = this.cluster.members[index]!;
-        if (this.round) {
+        const { id, node, protocols } = this.#cluster.members[index]!;
+        if (this.#round) {
           // A recorded round has its cues among its choices.
-          const cues = this.conditions.recorded ? {} : this.progress.cues;
-          const assignment = assignmentOf({ ...this.round, cues, gone: this.roundState!.gone }, id);
+          const cues = this.#conditions.recorded ? {} : this.#progress.cues;
+          const assignment = assignmentOf({ ...this.#round, cues, gone: this.#roundState!.gone }, id);
           node.dispatch(() => protocols.assign(assignment));
         }
       },
     );
   }
 
-  private handleEvent(event: TraceEvent): void {
-    const { forgeReport, onEvent } = this.conditions;
+  #handleEvent(event: TraceEvent): void {
+    const { forgeReport, onEvent } = this.#conditions;
     onEvent?.(event);
-    if (forgeReport && event.type === 'annotation' && event.kind === REPORT_KIND && event.node === this.lastPlayer) {
+    if (forgeReport && event.type === 'annotation' && event.kind === REPORT_KIND && event.node === this.#lastPlayer) {
       // Besides the reported fields, `detail` names the round and the message that caused the report.
       const { round = null, [CAUSE]: _cause, ...truth } = event.detail;
       event = {
@@ -600,35 +605,35 @@ class SimulatedActivity {
       };
     }
     // The hash and the story leave out the events of the services below the lab.
-    if (!('protocol' in event) || event.protocol === this.lab.name) {
-      if (!this.conditions.isBrief) this.hash.addEvent(event);
-      if (this.conditions.keepsTrace) this.trace.add(event);
+    if (!('protocol' in event) || event.protocol === this.#lab.name) {
+      if (!this.#conditions.isBrief) this.#hash.addEvent(event);
+      if (this.#conditions.keepsTrace) this.#trace.add(event);
     }
-    for (const triggered of this.steering.observe(event))
-      this.cluster.time.after(0, () => this.executeOrder(triggered));
+    for (const triggered of this.#steering.observe(event))
+      this.#cluster.time.after(0, () => this.#executeOrder(triggered));
     const { node, type } = event;
-    if (type === 'send') this.crashTriggers.get(`${node} ${event.kind}`)?.();
+    if (type === 'send') this.#crashTriggers.get(`${node} ${event.kind}`)?.();
     // The teacher's page gets a node's changes of state, and its annotations: the events that a protocol records
     // itself, which include its reports.
     if (!['annotation', 'crash', 'start', 'pause', 'resume'].includes(type)) return;
     const eventKey = type === 'annotation' ? `${event.kind} ${Object.keys(event.detail).join()}` : type;
-    this.newestReports.set(`${node} ${eventKey}`, event);
+    this.#newestReports.set(`${node} ${eventKey}`, event);
     // The cluster starts its nodes in its constructor, before there is a round.
-    const { roundState } = this;
+    const roundState = this.#roundState;
     if (roundState === null) return;
     const deliverReport = () =>
-      this.cluster.time.after(MAX_REPORT_DELAY_MS * this.reportRandom.next(node), () => roundState.add(event));
-    if (this.reportRandom.next(node) >= this.conditions.reportLossShare) deliverReport();
+      this.#cluster.time.after(MAX_REPORT_DELAY_MS * this.#reportRandom.next(node), () => roundState.add(event));
+    if (this.#reportRandom.next(node) >= this.#conditions.reportLossShare) deliverReport();
     // Some reports arrive twice.
-    if (this.reportRandom.next(node) < this.conditions.reportLossShare) deliverReport();
+    if (this.#reportRandom.next(node) < this.#conditions.reportLossShare) deliverReport();
   }
 
   /** Makes a node choose, pause or crash, as the script, an action or the recording says. */
-  private executeOrder(order: NodeOrder): void {
-    const { time, members } = this.cluster;
-    const index = this.indexOf(order.id);
+  #executeOrder(order: NodeOrder): void {
+    const { time, members } = this.#cluster;
+    const index = this.#indexOf(order.id);
     const member = members[index]!;
-    const retry = () => void time.after(POLL_EVERY_MS, () => this.executeOrder(order));
+    const retry = () => void time.after(POLL_EVERY_MS, () => this.#executeOrder(order));
     // The node is down, as if its page were still loading, so the order is retried.
     if (!member.isRunningOrPaused) return retry();
     if (order.do === 'decide')
@@ -645,45 +650,45 @@ class SimulatedActivity {
     const { onceSent, forMs = 0, keepDisk = true, ...rest } = order;
     if (onceSent === undefined) {
       member.crash();
-      time.after(forMs, () => this.cluster.restart(index, keepDisk));
+      time.after(forMs, () => this.#cluster.restart(index, keepDisk));
     } else
-      this.crashTriggers.set(`${order.id} ${onceSent}`, () => {
-        this.crashTriggers.delete(`${order.id} ${onceSent}`);
-        time.after(CRASH_DELAY_MS, () => this.executeOrder({ ...rest, forMs, keepDisk }));
+      this.#crashTriggers.set(`${order.id} ${onceSent}`, () => {
+        this.#crashTriggers.delete(`${order.id} ${onceSent}`);
+        time.after(CRASH_DELAY_MS, () => this.#executeOrder({ ...rest, forMs, keepDisk }));
       });
   }
 
   /** The last node of the last group. Special roles, such as coordinator, go to a group's first nodes. */
-  private get lastPlayer(): NodeId | undefined {
-    return this.round?.groups.flat().at(-1);
+  get #lastPlayer(): NodeId | undefined {
+    return this.#round?.groups.flat().at(-1);
   }
 
   /** Schedules the actions in which a student leaves or reloads the page, and the `sleeper`. */
-  private scheduleAbsences(): void {
-    const { time, members } = this.cluster;
-    const random = this.random.fork('trouble');
-    const { actions = [], sleeper } = this.conditions;
+  #scheduleAbsences(): void {
+    const { time, members } = this.#cluster;
+    const random = this.#random.fork('trouble');
+    const { actions = [], sleeper } = this.#conditions;
     const sleeps = sleeper === undefined ? [] : [{ do: 'sleep', place: sleeper } as const];
     for (const absence of [...actions.filter(isAbsence), ...sleeps]) {
       // The absent student is always in the last group. `place` is an index into it, from the end if it's negative.
-      const id = this.round!.groups.at(-1)?.at(absence.place);
+      const id = this.#round!.groups.at(-1)?.at(absence.place);
       if (id === undefined) continue;
-      const index = this.indexOf(id);
+      const index = this.#indexOf(id);
       // The student goes one to seven seconds into the round.
       const atMs = 1_000 + 6_000 * random.next();
       time.after(atMs, () => {
         const what = { leave: 'left', crash: 'reloaded the page', sleep: 'fell asleep for a while' }[absence.do];
-        this.absences.push(`${this.nameOf(id)} ${what} after ${(atMs / 1_000).toFixed(1)} seconds.`);
-        if (absence.do === 'sleep') return this.executeOrder({ do: 'pause', id, ms: SLEEP_MS });
+        this.#absences.push(`${this.#nameOf(id)} ${what} after ${(atMs / 1_000).toFixed(1)} seconds.`);
+        if (absence.do === 'sleep') return this.#executeOrder({ do: 'pause', id, ms: SLEEP_MS });
         members[index]!.crash();
-        if (absence.do === 'leave') time.after(LEFT_AFTER_MS, () => this.roundState!.leave(id));
-        else time.after(RELOAD.forMs, () => this.cluster.restart(index, RELOAD.keepDisk));
+        if (absence.do === 'leave') time.after(LEFT_AFTER_MS, () => this.#roundState!.leave(id));
+        else time.after(RELOAD.forMs, () => this.#cluster.restart(index, RELOAD.keepDisk));
       });
     }
   }
 
-  private recordedIncarnation(index: number, incarnation: number): RecordedIncarnation | undefined {
-    const { recorded } = this.conditions;
+  #recordedIncarnation(index: number, incarnation: number): RecordedIncarnation | undefined {
+    const { recorded } = this.#conditions;
     return recorded?.nodes[recorded.groups.flat()[index]!]?.incarnations[incarnation - 1];
   }
 
@@ -692,18 +697,19 @@ class SimulatedActivity {
    * tree, the replay may serve another node first than the real Raft leader did. The recorded faults would then hit the
    * wrong node, so the script gives its orders again.
    */
-  private get replaysFailures(): boolean {
-    return this.conditions.recorded !== undefined && !this.lab.uses?.tree;
+  get #replaysFailures(): boolean {
+    return this.#conditions.recorded !== undefined && !this.#lab.uses?.tree;
   }
 
-  private replayFailures(): void {
-    if (!this.replaysFailures) return;
-    const { time } = this.cluster;
-    for (const [id, { failures }] of Object.entries(this.conditions.recorded!.nodes))
-      for (const { atMs, fault } of failures) time.after(atMs, () => this.executeOrder({ id: id as NodeId, ...fault }));
+  #replayFailures(): void {
+    if (!this.#replaysFailures) return;
+    const { time } = this.#cluster;
+    for (const [id, { failures }] of Object.entries(this.#conditions.recorded!.nodes))
+      for (const { atMs, fault } of failures)
+        time.after(atMs, () => this.#executeOrder({ id: id as NodeId, ...fault }));
   }
 
-  private indexOf(id: NodeId): number {
-    return this.cluster.members.findIndex((member) => member.id === id);
+  #indexOf(id: NodeId): number {
+    return this.#cluster.members.findIndex((member) => member.id === id);
   }
 }

@@ -68,30 +68,30 @@ const withRecordedDuplicate = (
 ): readonly Milliseconds[] => (copyAfterMs === undefined ? arrivals : arrivals.flatMap((at) => [at, at + copyAfterMs]));
 
 export class Steering {
-  private readonly lab: TeamLab;
-  private readonly faults: readonly MessageAction[];
-  private readonly loss: number;
-  private readonly lossRandom: RandomByLabel;
-  private readonly recorded: RecordedRound | undefined;
+  readonly #lab: TeamLab;
+  readonly #faults: readonly MessageAction[];
+  readonly #loss: number;
+  readonly #lossRandom: RandomByLabel;
+  readonly #recorded: RecordedRound | undefined;
   /** How many of the lab's messages each link has carried. */
-  private readonly messageCountByLink = new Map<string, number>();
+  readonly #messageCountByLink = new Map<string, number>();
   /** The virtual time at which the round began. Recorded times count from here. */
   beganAt: Milliseconds = 0;
-  private readonly messages: TrackedMessage[] = [];
+  readonly #messages: TrackedMessage[] = [];
   /** Each message's number in this round, by its sender and the sender's own number for it, which a restart resets. */
-  private readonly numberBySenderKey = new Map<string, number>();
+  readonly #numberBySenderKey = new Map<string, number>();
 
   constructor(lab: TeamLab, { actions = [], loss = 0, recorded }: SteeringOptions, lossRandom: RandomByLabel) {
-    this.lab = lab;
-    this.recorded = recorded;
-    this.faults = actions.filter(isMessageAction);
-    this.loss = loss;
-    this.lossRandom = lossRandom;
+    this.#lab = lab;
+    this.#recorded = recorded;
+    this.#faults = actions.filter(isMessageAction);
+    this.#loss = loss;
+    this.#lossRandom = lossRandom;
   }
 
   /** The lab's messages so far. One that is overdue counts as blocked. */
   messagesAt(now: Milliseconds): readonly NumberedMessage[] {
-    return this.messages.map(({ arrivedAt, dueAt, ...message }) => {
+    return this.#messages.map(({ arrivedAt, dueAt, ...message }) => {
       const arrivesAt = arrivedAt ?? (dueAt !== null && dueAt > now ? dueAt : null);
       const lost = arrivesAt !== null ? null : dueAt === null ? 'by chance' : 'blocked';
       return { ...message, arrivesAt, lost };
@@ -100,16 +100,18 @@ export class Steering {
 
   /** Called for every frame that leaves. Returns when each copy of it arrives, or null to let the network decide. */
   readonly steer = (departure: Departure): readonly Milliseconds[] | null => {
-    const protocol = this.protocolOf(departure.frame);
+    const protocol = this.#protocolOf(departure.frame);
     // `arrivals` is when the network would deliver each copy, and `intactArrival` when the frame would arrive if it
     // weren't lost.
     const { from, to, lane, sentAt, arrivals, intactArrival, isBlackholed } = departure;
-    const journey = this.takeJourney(departure, protocol);
-    const plannedArrivals = journey ? withRecordedDuplicate(this.replayedArrivals(journey, sentAt), journey) : arrivals;
-    if (protocol !== this.lab.name) return journey ? plannedArrivals : null;
-    const number = this.messages.length;
-    const isLostByChance = lane === 'datagram' && this.lossRandom.next(`${from} ${to}`) < this.loss;
-    const faults = faultsAimedAt(number, this.faults);
+    const journey = this.#takeJourney(departure, protocol);
+    const plannedArrivals = journey
+      ? withRecordedDuplicate(this.#replayedArrivals(journey, sentAt), journey)
+      : arrivals;
+    if (protocol !== this.#lab.name) return journey ? plannedArrivals : null;
+    const number = this.#messages.length;
+    const isLostByChance = lane === 'datagram' && this.#lossRandom.next(`${from} ${to}`) < this.#loss;
+    const faults = faultsAimedAt(number, this.#faults);
     const steeredArrivals = arrivalsWithFaults(faults, {
       arrivals: isLostByChance ? [] : plannedArrivals,
       intactArrival,
@@ -117,7 +119,7 @@ export class Steering {
     });
     // A blackholed message gets a time although it never arrives, so that it counts as blocked once that has passed.
     const dueAt = steeredArrivals[0] ?? (isBlackholed ? intactArrival : null);
-    this.messages.push({ number, key: '', from, to, type: '', sentAt, arrivedAt: null, dueAt });
+    this.#messages.push({ number, key: '', from, to, type: '', sentAt, arrivedAt: null, dueAt });
     return isLostByChance || journey || faults.length > 0 ? steeredArrivals : null;
   };
 
@@ -127,7 +129,7 @@ export class Steering {
    */
   timerLatenessMs(id: NodeId, dueAt: Milliseconds): Milliseconds {
     const dueMs = dueAt - this.beganAt;
-    const wakeUpMs = this.recorded?.nodes[id]?.wakeUpsMs.find((ms) => isSoonAfter(dueMs, ms, SNAP_WITHIN_MS));
+    const wakeUpMs = this.#recorded?.nodes[id]?.wakeUpsMs.find((ms) => isSoonAfter(dueMs, ms, SNAP_WITHIN_MS));
     return Math.max(0, (wakeUpMs ?? dueMs) - dueMs);
   }
 
@@ -135,19 +137,19 @@ export class Steering {
    * The recorded departure and arrival of this frame. The lab's messages are matched by their order. The board, a
    * replicated document that some labs use, syncs with random neighbours, so its messages are matched by their time.
    */
-  private takeJourney({ from, to, sentAt }: Departure, protocol: string | null): RecordedJourney | undefined {
+  #takeJourney({ from, to, sentAt }: Departure, protocol: string | null): RecordedJourney | undefined {
     const link = `${from} ${to} ${protocol}`;
-    const journeys = this.recorded?.journeys[link];
+    const journeys = this.#recorded?.journeys[link];
     if (journeys === undefined) return undefined;
-    if (protocol !== this.lab.name)
+    if (protocol !== this.#lab.name)
       return journeys.find((journey) => isSoonAfter(sentAt - this.beganAt, journey.sentAt, MAX_DISK_WAIT_MS));
-    const index = this.messageCountByLink.get(link) ?? 0;
-    this.messageCountByLink.set(link, index + 1);
+    const index = this.#messageCountByLink.get(link) ?? 0;
+    this.#messageCountByLink.set(link, index + 1);
     return journeys[index];
   }
 
   /** A message arrives at its recorded time if it leaves roughly on time, and otherwise after its recorded delay. */
-  private replayedArrivals({ sentAt, arrivesAt }: RecordedJourney, now: Milliseconds): readonly Milliseconds[] {
+  #replayedArrivals({ sentAt, arrivesAt }: RecordedJourney, now: Milliseconds): readonly Milliseconds[] {
     if (arrivesAt === null) return [];
     const earlyMs = this.beganAt + sentAt - now;
     const isOnTime = -SNAP_WITHIN_MS < earlyMs && earlyMs < MAX_DISK_WAIT_MS;
@@ -157,30 +159,30 @@ export class Steering {
   /** Follows the lab's messages. Returns the pauses and crashes that this event triggers. */
   observe(event: TraceEvent): readonly NodeOrder[] {
     if (event.type !== 'send' && event.type !== 'receive') return [];
-    if (event.protocol !== this.lab.name) return [];
+    if (event.protocol !== this.#lab.name) return [];
     const { type, node, at } = event;
     if (type === 'send') {
       // `steer` has just been called for this message, so it's the last one in `messages`.
-      const message = this.messages.at(-1)!;
+      const message = this.#messages.at(-1)!;
       message.key = `${node}.${event.incarnation}.${event.message}`;
       message.type = event.kind;
-      this.numberBySenderKey.set(`${node} ${event.message}`, message.number);
-      return this.triggeredOrders('sender', node, message.number);
+      this.#numberBySenderKey.set(`${node} ${event.message}`, message.number);
+      return this.#triggeredOrders('sender', node, message.number);
     }
-    const message = this.messages[this.numberBySenderKey.get(`${event.from} ${event.message}`)!]!;
+    const message = this.#messages[this.#numberBySenderKey.get(`${event.from} ${event.message}`)!]!;
     if (message.arrivedAt !== null) return [];
     message.arrivedAt = at;
-    return this.triggeredOrders('receiver', node, message.number);
+    return this.#triggeredOrders('receiver', node, message.number);
   }
 
-  private triggeredOrders(role: 'sender' | 'receiver', id: NodeId, number: number): readonly NodeOrder[] {
-    return nodeFaultsOf(faultsAimedAt(number, this.faults), role).map((fault) => ({ ...fault, id }));
+  #triggeredOrders(role: 'sender' | 'receiver', id: NodeId, number: number): readonly NodeOrder[] {
+    return nodeFaultsOf(faultsAimedAt(number, this.#faults), role).map((fault) => ({ ...fault, id }));
   }
 
-  private protocolOf(frame: Uint8Array): string | null {
-    const { tree, board } = this.lab.uses ?? {};
+  #protocolOf(frame: Uint8Array): string | null {
+    const { tree, board } = this.#lab.uses ?? {};
     // If the lab uses neither the Raft store (`tree`) nor the board, every frame is its own, and needn't be decoded.
-    if (!tree && !board) return this.lab.name;
+    if (!tree && !board) return this.#lab.name;
     const decoded = decodeFrame(frame, ROOM);
     return decoded.ok ? decoded.frame.protocol : null;
   }

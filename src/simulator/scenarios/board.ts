@@ -270,10 +270,10 @@ function oneOf<Item>(random: Random, items: readonly Item[]): Item {
 
 /** Saves the ids of edits on the node's disk. It sends nothing, and is only a protocol because protocols get a disk. */
 class SavedIds implements Protocol<never> {
-  private readonly host: Host<never>;
+  readonly #host: Host<never>;
 
   constructor(host: Host<never>) {
-    this.host = host;
+    this.#host = host;
   }
 
   start(): void {}
@@ -283,15 +283,15 @@ class SavedIds implements Protocol<never> {
   receive(): void {}
 
   add(id: string): void {
-    this.host.disk.put(id, this.count(id) + 1);
+    this.#host.disk.put(id, this.count(id) + 1);
   }
 
   count(id: string): number {
-    return v.parse(v.number(), this.host.disk.get(id) ?? 0);
+    return v.parse(v.number(), this.#host.disk.get(id) ?? 0);
   }
 
   ids(): readonly string[] {
-    return this.host.disk.keys();
+    return this.#host.disk.keys();
   }
 }
 

@@ -80,11 +80,11 @@ export type StorageMessage = v.InferOutput<typeof storageSchema>;
 /** The smallest protocol that needs a disk: a node stores a value for a neighbour, and then acknowledges it. */
 export class ValueStorage implements Protocol<StorageMessage> {
   protected readonly host: Host<StorageMessage>;
-  private readonly onAcknowledged: (storingNode: NodeId, value: number) => void;
+  readonly #onAcknowledged: (storingNode: NodeId, value: number) => void;
 
   constructor(host: Host<StorageMessage>, onAcknowledged: (storingNode: NodeId, value: number) => void) {
     this.host = host;
-    this.onAcknowledged = onAcknowledged;
+    this.#onAcknowledged = onAcknowledged;
   }
 
   start(): void {}
@@ -97,7 +97,7 @@ export class ValueStorage implements Protocol<StorageMessage> {
   }
 
   receive(from: NodeId, { type, value }: StorageMessage): void {
-    if (type === 'kept') return this.onAcknowledged(from, value);
+    if (type === 'kept') return this.#onAcknowledged(from, value);
     // Sending before writing is safe: the runtime holds back a handler's messages until its writes are durable.
     this.host.send(from, { type: 'kept', value });
     this.host.disk.put(String(value), true);

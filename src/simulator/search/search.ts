@@ -127,28 +127,28 @@ const STUCK = 'stuck';
 const LIMIT_TOLERANCE = 0.02;
 
 export class CounterexampleSearch {
-  private readonly lab: TeamLab;
-  private readonly builtInLab: TeamLab;
-  private readonly beforeRun: () => void;
-  private readonly nodeCount: number;
-  private readonly variants: readonly string[];
-  private readonly runs: SearchRun[] = [];
-  private aimedPlan: AimedRuns | null = null;
+  readonly #lab: TeamLab;
+  readonly #builtInLab: TeamLab;
+  readonly #beforeRun: () => void;
+  readonly #nodeCount: number;
+  readonly #variants: readonly string[];
+  readonly #runs: SearchRun[] = [];
+  #aimedPlan: AimedRuns | null = null;
   /** Calm runs with the built-in protocol, by variant. */
-  private readonly builtInRuns = new Map<string, SearchRun[]>();
+  readonly #builtInRuns = new Map<string, SearchRun[]>();
 
   /** `lab` has the student's protocol, and `beforeRun` is called before each simulated round. */
   constructor(lab: TeamLab, builtInLab: TeamLab, beforeRun: () => void = () => {}) {
-    this.beforeRun = beforeRun;
-    this.lab = lab;
-    this.builtInLab = builtInLab;
-    this.variants = [DEFAULT_VARIANT, ...Object.keys(lab.variants)];
-    const { totalMessageCount } = this.playCalm(
+    this.#beforeRun = beforeRun;
+    this.#lab = lab;
+    this.#builtInLab = builtInLab;
+    this.#variants = [DEFAULT_VARIANT, ...Object.keys(lab.variants)];
+    const { totalMessageCount } = this.#playCalm(
       builtInLab,
       DEFAULT_VARIANT,
-      Math.max(DEFAULT_NODES, this.nodesForAllGroups(DEFAULT_VARIANT)),
+      Math.max(DEFAULT_NODES, this.#nodesForAllGroups(DEFAULT_VARIANT)),
     );
-    this.nodeCount = Math.max(DEFAULT_NODES - Math.floor(totalMessageCount / MESSAGES_PER_DROPPED_NODE), MIN_NODES);
+    this.#nodeCount = Math.max(DEFAULT_NODES - Math.floor(totalMessageCount / MESSAGES_PER_DROPPED_NODE), MIN_NODES);
   }
 
   /**
@@ -156,49 +156,49 @@ export class CounterexampleSearch {
    * every pair of seeds has the next disruption, such as a student who leaves. Throws what the protocol throws.
    */
   playRandom(runNumber: number): void {
-    const variant = this.variants[runNumber % this.variants.length]!;
-    const seed = Math.floor(runNumber / this.variants.length);
+    const variant = this.#variants[runNumber % this.#variants.length]!;
+    const seed = Math.floor(runNumber / this.#variants.length);
     const disruption = DISRUPTIONS[Math.floor(seed / 2) % DISRUPTIONS.length]!;
-    const faults = this.failsOnPurpose(variant) ? {} : { ...disruption, loss: seed % 2 === 0 ? 0 : EXTRA_LOSS };
-    this.runs.push(this.playRun(variant, seed, { ...CALM, nodes: this.nodeCountFor(variant), ...faults }));
+    const faults = this.#failsOnPurpose(variant) ? {} : { ...disruption, loss: seed % 2 === 0 ? 0 : EXTRA_LOSS };
+    this.#runs.push(this.#playRun(variant, seed, { ...CALM, nodes: this.#nodeCountFor(variant), ...faults }));
   }
 
   /** The plan of aimed runs. It's always the same, so several searches can share the work. */
   get aimed(): AimedRuns {
-    return (this.aimedPlan ??= aimedRuns(this.calmRuns()));
+    return (this.#aimedPlan ??= aimedRuns(this.calmRuns()));
   }
 
   /** Plays the run that has this index in `aimed`. */
   playAimed(index: number): void {
-    this.runs.push(this.withoutBuiltInViolations(this.runAimed(this.aimed.runs[index]!)));
+    this.#runs.push(this.#withoutBuiltInViolations(this.#runAimed(this.aimed.runs[index]!)));
   }
 
   /** Plays an aimed run, and describes its violations, even those that the built-in protocol has too. */
   violationsOfAimedRun(aimed: AimedRun): string[] {
-    return [...this.runAimed(aimed).violations.values()];
+    return [...this.#runAimed(aimed).violations.values()];
   }
 
   /** Aimed runs start from these runs with few nodes. Variants that fail on purpose have none. */
   calmRuns(): CalmRun[] {
-    return this.variants.flatMap((variant) => {
-      if (this.failsOnPurpose(variant)) return [];
+    return this.#variants.flatMap((variant) => {
+      if (this.#failsOnPurpose(variant)) return [];
       // With the fewest nodes, one fault can do what needs several faults with more.
-      const sizes = new Set([this.nodesForQuorums(variant), this.fewestNodes(variant)]);
+      const sizes = new Set([this.#nodesForQuorums(variant), this.#fewestNodes(variant)]);
       return [...sizes].map((nodes) => {
-        const { messages, players, questions, totalMessageCount } = this.playCalm(this.lab, variant, nodes);
-        const [faults, choices] = [fairFaults(this.lab, messages), fairChoices(this.lab, questions)];
+        const { messages, players, questions, totalMessageCount } = this.#playCalm(this.#lab, variant, nodes);
+        const [faults, choices] = [fairFaults(this.#lab, messages), fairChoices(this.#lab, questions)];
         return { variant, nodes, messages, players, totalMessageCount, faults, choices };
       });
     });
   }
 
   get measures(): MeasureVerdict[] {
-    return this.variants.flatMap((variant) => {
-      const settings = this.settingsOf(variant);
+    return this.#variants.flatMap((variant) => {
+      const settings = this.#settingsOf(variant);
       // Theory only covers the lab's own faults.
-      const calmRuns = this.runsOf(variant).filter(({ conditions }) => isCalm(conditions));
+      const calmRuns = this.#runsOf(variant).filter(({ conditions }) => isCalm(conditions));
       const groups = calmRuns.flatMap((run) => run.groups);
-      return Object.entries(this.lab.measures).flatMap(([name, measure]) => {
+      return Object.entries(this.#lab.measures).flatMap(([name, measure]) => {
         const measured = measuredForTheory(measure, settings, groups);
         if (measured === null) return [];
         const { minMean = null, maxMean = null } = measure.studentCodeLimits?.(settings) ?? {};
@@ -222,10 +222,10 @@ export class CounterexampleSearch {
   }
 
   get properties(): PropertyVerdict[] {
-    return this.variants.flatMap((variant) => {
-      const runs = this.runsOf(variant);
+    return this.#variants.flatMap((variant) => {
+      const runs = this.#runsOf(variant);
       if (runs.length === 0) return [];
-      return this.requiredProperties(variant).map(({ name, kind, brokenBy }) => {
+      return this.#requiredProperties(variant).map(({ name, kind, brokenBy }) => {
         const holds = (group: PlayerGroup<AnyLabTypes>) => !brokenBy(group);
         const isWitness = (run: SearchRun) =>
           kind === 'sometimes' ? run.groups.some(holds) : run.violations.has(name);
@@ -240,56 +240,56 @@ export class CounterexampleSearch {
    * @param currentSourceLine returns the line of the student's code that is running when it's called
    */
   shortest(currentSourceLine: () => string | null): Counterexample | null {
-    const flaw = this.worstFlaw();
+    const flaw = this.#worstFlaw();
     if (flaw === null) return null;
     const { variant } = flaw;
     const showsFlaw = (run: SearchRun) => flaw.sentenceFor(run) !== null;
-    const failingRuns = this.runsOf(variant).filter(showsFlaw);
-    const minNodes = fixedSizesOf(this.lab, this.settingsOf(variant))[0] ?? this.fewestNodes(variant);
-    for (let nodes = minNodes; nodes <= this.nodeCountFor(variant); nodes++) {
+    const failingRuns = this.#runsOf(variant).filter(showsFlaw);
+    const minNodes = fixedSizesOf(this.#lab, this.#settingsOf(variant))[0] ?? this.#fewestNodes(variant);
+    for (let nodes = minNodes; nodes <= this.#nodeCountFor(variant); nodes++) {
       const smaller = Array.from({ length: SEEDS_TO_TRY }, (_, seed) =>
-        this.playRun(variant, seed, { ...CALM, nodes }),
+        this.#playRun(variant, seed, { ...CALM, nodes }),
       );
       failingRuns.push(...smaller.filter(showsFlaw));
       if (smaller.some(showsFlaw)) break;
     }
     if (failingRuns.length === 0) return null;
     const smallest = failingRuns.reduce((a, b) => (sizeRank(b) < sizeRank(a) ? b : a));
-    return this.toCounterexample(
-      this.withFewerLosses(this.withFewerActions(smallest, showsFlaw), showsFlaw),
+    return this.#toCounterexample(
+      this.#withFewerLosses(this.#withFewerActions(smallest, showsFlaw), showsFlaw),
       flaw,
       currentSourceLine,
     );
   }
 
   /** A run that never ends is worst, then one that breaks a property, then one that differs from theory. */
-  private worstFlaw(): (ProtocolFlaw & { readonly builtInFailsToo: boolean }) | null {
-    const broken = this.variants
+  #worstFlaw(): (ProtocolFlaw & { readonly builtInFailsToo: boolean }) | null {
+    const broken = this.#variants
       .flatMap((variant) =>
-        [STUCK, ...this.requiredProperties(variant).map(({ name }) => name)].map((name) => {
-          const count = this.runsOf(variant).filter(({ violations }) => violations.has(name)).length;
+        [STUCK, ...this.#requiredProperties(variant).map(({ name }) => name)].map((name) => {
+          const count = this.#runsOf(variant).filter(({ violations }) => violations.has(name)).length;
           return { variant, name, count };
         }),
       )
       .filter(({ count }) => count > 0)
       .sort((a, b) => Number(b.name === STUCK) - Number(a.name === STUCK) || b.count - a.count)
-      .map(({ variant, name }) => this.flawOf(variant, name));
+      .map(({ variant, name }) => this.#flawOf(variant, name));
     // Some labs exist to show how their protocol fails. What only the student's protocol gets wrong matters more.
-    const studentFlaw = broken.find((flaw) => !this.builtInFailsToo(flaw)) ?? this.flawOfDoingNothing();
+    const studentFlaw = broken.find((flaw) => !this.#builtInFailsToo(flaw)) ?? this.#flawOfDoingNothing();
     if (studentFlaw) return { ...studentFlaw, builtInFailsToo: false };
     const unexpected = this.measures
       .filter(({ isBeyondLimits, isWorseThanTheory }) => isBeyondLimits || isWorseThanTheory)
       .sort((a, b) => Number(b.isBeyondLimits) - Number(a.isBeyondLimits))
       .map((verdict) => {
-        const flaw = this.flawOfMeasure(verdict);
-        return { ...flaw, builtInFailsToo: !verdict.isWorseThanTheory && this.builtInFailsToo(flaw) };
+        const flaw = this.#flawOfMeasure(verdict);
+        return { ...flaw, builtInFailsToo: !verdict.isWorseThanTheory && this.#builtInFailsToo(flaw) };
       });
     const worst = unexpected.find(({ builtInFailsToo }) => !builtInFailsToo) ?? unexpected[0];
     return worst ?? (broken[0] ? { ...broken[0], builtInFailsToo: true } : null);
   }
 
-  private flawOf(variant: string, name: string): ProtocolFlaw {
-    const property = this.requiredProperties(variant).find((each) => each.name === name);
+  #flawOf(variant: string, name: string): ProtocolFlaw {
+    const property = this.#requiredProperties(variant).find((each) => each.name === name);
     return {
       variant,
       property: property?.name ?? null,
@@ -302,26 +302,26 @@ export class CounterexampleSearch {
    * A protocol that does nothing is safe. So it's a flaw if something never happens that the built-in protocol
    * achieves: a `sometimes` property holds, or a measure has a value.
    */
-  private flawOfDoingNothing(): ProtocolFlaw | null {
-    for (const variant of this.variants) {
-      const settings = this.settingsOf(variant);
-      const groups = this.runsOf(variant).flatMap((run) => run.groups);
+  #flawOfDoingNothing(): ProtocolFlaw | null {
+    for (const variant of this.#variants) {
+      const settings = this.#settingsOf(variant);
+      const groups = this.#runsOf(variant).flatMap((run) => run.groups);
       if (groups.length === 0) continue;
-      const properties = this.requiredProperties(variant)
+      const properties = this.#requiredProperties(variant)
         .filter(({ kind }) => kind === 'sometimes')
         .map(({ name, brokenBy }) => ({
           property: name,
           isAchieved: (someGroups: SearchRun['groups']) => !someGroups.every(brokenBy),
           description: `‘${name}’ never came true. With the lab’s own protocol, it does.`,
         }));
-      const measures = Object.values(this.lab.measures)
-        .filter(({ theory }) => (theory?.(settings, this.nodeCountFor(variant)) ?? null) !== null)
+      const measures = Object.values(this.#lab.measures)
+        .filter(({ theory }) => (theory?.(settings, this.#nodeCountFor(variant)) ?? null) !== null)
         .map((measure) => ({
           property: null,
           isAchieved: (someGroups: SearchRun['groups']) => measuredForTheory(measure, settings, someGroups) !== null,
           description: `${measure.label}: there are none. With the lab’s own protocol, there are.`,
         }));
-      const builtInGroups = this.calmRunsOfBuiltIn(variant, FEW_SEEDS).flatMap((run) => run.groups);
+      const builtInGroups = this.#calmRunsOfBuiltIn(variant, FEW_SEEDS).flatMap((run) => run.groups);
       const missed = [...properties, ...measures].find(
         ({ isAchieved }) => !isAchieved(groups) && isAchieved(builtInGroups),
       );
@@ -338,13 +338,13 @@ export class CounterexampleSearch {
   }
 
   /** A run shows this flaw if one of its values is on the wrong side of the expected mean. */
-  private flawOfMeasure(verdict: MeasureVerdict): ProtocolFlaw {
+  #flawOfMeasure(verdict: MeasureVerdict): ProtocolFlaw {
     const { variant, name, label, isShare, isBeyondLimits, minMean, maxMean, theory, value: mean } = verdict;
     const formatValue = (value: number) => (isShare ? `${Math.round(100 * value)}%` : `${Number(value.toFixed(1))}`);
     const isLow = minMean !== null && mean < minMean;
     const limit = isBeyondLimits ? (isLow ? minMean : maxMean!) : null;
     const sentenceFor = (groups: SearchRun['groups']) => {
-      const measured = measuredForTheory(this.lab.measures[name]!, this.settingsOf(variant), groups);
+      const measured = measuredForTheory(this.#lab.measures[name]!, this.#settingsOf(variant), groups);
       const expected = limit ?? measured?.theory ?? theory!;
       // The product is positive if this value is off in the same direction as the mean.
       const wrongValue = measured?.values.find((value) => (value - expected) * (mean - (limit ?? theory!)) > 0);
@@ -361,8 +361,8 @@ export class CounterexampleSearch {
     };
   }
 
-  private builtInFailsToo({ variant, sentenceFor }: ProtocolFlaw): boolean {
-    return this.calmRunsOfBuiltIn(variant, SEEDS_TO_TRY).some((run) => sentenceFor(run) !== null);
+  #builtInFailsToo({ variant, sentenceFor }: ProtocolFlaw): boolean {
+    return this.#calmRunsOfBuiltIn(variant, SEEDS_TO_TRY).some((run) => sentenceFor(run) !== null);
   }
 
   /**
@@ -370,57 +370,59 @@ export class CounterexampleSearch {
    * would prove nothing: if a coordinator has lost its disk, and the only node that knew the outcome leaves, no
    * protocol can help.
    */
-  private failsOnPurpose(variant: string): boolean {
-    return this.calmRunsOfBuiltIn(variant, FEW_SEEDS).some(({ violations }) => violations.size > 0);
+  #failsOnPurpose(variant: string): boolean {
+    return this.#calmRunsOfBuiltIn(variant, FEW_SEEDS).some(({ violations }) => violations.size > 0);
   }
 
   /** At least `count` runs of the built-in protocol, without added faults. */
-  private calmRunsOfBuiltIn(variant: string, count: number): readonly SearchRun[] {
-    const conditions = { ...CALM, nodes: this.nodeCountFor(variant) };
-    const runs = this.builtInRuns.get(variant) ?? [];
-    this.builtInRuns.set(variant, runs);
+  #calmRunsOfBuiltIn(variant: string, count: number): readonly SearchRun[] {
+    const conditions = { ...CALM, nodes: this.#nodeCountFor(variant) };
+    const runs = this.#builtInRuns.get(variant) ?? [];
+    this.#builtInRuns.set(variant, runs);
     for (let seed = runs.length; seed < count; seed++)
-      runs.push(this.playRun(variant, seed, conditions, this.builtInLab));
+      runs.push(this.#playRun(variant, seed, conditions, this.#builtInLab));
     return runs;
   }
 
   /** Removes the violations that the built-in protocol also has with the same actions. */
-  private withoutBuiltInViolations(run: SearchRun): SearchRun {
+  #withoutBuiltInViolations(run: SearchRun): SearchRun {
     if (run.violations.size === 0) return run;
-    const builtInViolations = this.playRun(run.variant, run.seed, run.conditions, this.builtInLab).violations;
+    const builtInViolations = this.#playRun(run.variant, run.seed, run.conditions, this.#builtInLab).violations;
     return { ...run, violations: new Map([...run.violations].filter(([name]) => !builtInViolations.has(name))) };
   }
 
   /** Leaves out aimed actions, one by one, as long as the flaw still shows. */
-  private withFewerActions(initialRun: SearchRun, showsFlaw: (run: SearchRun) => boolean): SearchRun {
+  #withFewerActions(initialRun: SearchRun, showsFlaw: (run: SearchRun) => boolean): SearchRun {
     let best = initialRun;
     for (const action of isAimed(initialRun.conditions) ? (initialRun.conditions.actions ?? []) : []) {
       const actions = (best.conditions.actions ?? []).filter((each) => each !== action);
-      const run = this.withoutBuiltInViolations(this.playRun(best.variant, best.seed, { ...best.conditions, actions }));
+      const run = this.#withoutBuiltInViolations(
+        this.#playRun(best.variant, best.seed, { ...best.conditions, actions }),
+      );
       if (showsFlaw(run)) best = run;
     }
     return best;
   }
 
   /** Lets lost messages arrive, one by one from the last, as long as the flaw still shows. */
-  private withFewerLosses(initialRun: SearchRun, showsFlaw: (run: SearchRun) => boolean): SearchRun {
+  #withFewerLosses(initialRun: SearchRun, showsFlaw: (run: SearchRun) => boolean): SearchRun {
     let best = initialRun;
     for (const message of initialRun.lostMessages.toReversed().slice(0, MAX_UNDONE_LOSSES)) {
       const actions = [...(best.conditions.actions ?? []), { message, do: 'deliver' as const }];
-      const run = this.playRun(best.variant, best.seed, { ...best.conditions, actions });
+      const run = this.#playRun(best.variant, best.seed, { ...best.conditions, actions });
       if (showsFlaw(run) && run.lostMessages.length < best.lostMessages.length) best = run;
     }
     return best;
   }
 
   /** Plays the run once more, and this time keeps its story and the lines that ran. */
-  private toCounterexample(
+  #toCounterexample(
     run: SearchRun,
     flaw: ProtocolFlaw & { readonly builtInFailsToo: boolean },
     currentSourceLine: () => string | null,
   ): Counterexample {
     const description = flaw.sentenceFor(run)!;
-    const { lab } = this;
+    const lab = this.#lab;
     const { variant, seed, conditions } = run;
     const linesRun: { node: NodeId; at: Milliseconds; line: string }[] = [];
     const onEvent = ({ node, at }: TraceEvent) => {
@@ -428,8 +430,8 @@ export class CounterexampleSearch {
       if (line !== null) linesRun.push({ node, at, line });
     };
     const moments: Story['moments'][number][] = [];
-    const settings = this.settingsOf(variant);
-    const played = this.playRound(lab, settings, seed, { ...conditions, keepsTrace: true, onEvent });
+    const settings = this.#settingsOf(variant);
+    const played = this.#playRound(lab, settings, seed, { ...conditions, keepsTrace: true, onEvent });
     const isShownBy = (soFar: PlayerGroup<AnyLabTypes>) => unlessItThrows(() => flaw.isShownBy(soFar)) ?? false;
     const story = played.storyOf((group, history) => {
       const told = plainStory(group, history, isShownBy, description);
@@ -478,18 +480,18 @@ export class CounterexampleSearch {
     };
   }
 
-  private runAimed({ variant, nodes, actions, hasUnevenLinks, seed }: AimedRun): SearchRun {
+  #runAimed({ variant, nodes, actions, hasUnevenLinks, seed }: AimedRun): SearchRun {
     // Students go on pressing buttons after a round has its result, so a run with choices goes on, too (`playsOn`).
-    return this.playRun(variant, seed, { ...CALM, nodes, actions, hasUnevenLinks, playsOn: actions.some(isChoice) });
+    return this.#playRun(variant, seed, { ...CALM, nodes, actions, hasUnevenLinks, playsOn: actions.some(isChoice) });
   }
 
-  private playRun(variant: string, seed: number, conditions: RoundConditions, lab = this.lab): SearchRun {
-    const settings = this.settingsOf(variant);
-    const { groups, stuckStep, messages } = this.playRound(lab, settings, seed, conditions);
+  #playRun(variant: string, seed: number, conditions: RoundConditions, lab = this.#lab): SearchRun {
+    const settings = this.#settingsOf(variant);
+    const { groups, stuckStep, messages } = this.#playRound(lab, settings, seed, conditions);
     const violations = new Map<string, string>();
     if (stuckStep !== null) violations.set(STUCK, `It waits for ever at ‘${stuckStep}’.`);
     else
-      for (const { name, kind, breaksOnPurpose } of brokenProperties(this.lab, settings, groups))
+      for (const { name, kind, breaksOnPurpose } of brokenProperties(this.#lab, settings, groups))
         // Aimed faults may prevent progress, so aimed runs only count against safety properties.
         if (!breaksOnPurpose && (kind === 'always' || !isAimed(conditions)))
           violations.set(name, `It breaks ‘${name}’.`);
@@ -505,51 +507,51 @@ export class CounterexampleSearch {
   }
 
   /** `totalMessageCount` includes the messages of the services that the lab uses, such as Raft. */
-  private playCalm(
+  #playCalm(
     lab: TeamLab,
     variant: string,
     nodes: number,
   ): SimulatedRoundResult & { readonly totalMessageCount: number } {
     let totalMessageCount = 0;
     const onEvent = ({ type }: TraceEvent) => void (totalMessageCount += type === 'send' ? 1 : 0);
-    const played = this.playRound(lab, this.settingsOf(variant), 0, { ...CALM, nodes, onEvent });
+    const played = this.#playRound(lab, this.#settingsOf(variant), 0, { ...CALM, nodes, onEvent });
     return { ...played, totalMessageCount };
   }
 
-  private playRound(lab: TeamLab, settings: object, seed: number, conditions: RoundConditions): SimulatedRoundResult {
-    this.beforeRun();
+  #playRound(lab: TeamLab, settings: object, seed: number, conditions: RoundConditions): SimulatedRoundResult {
+    this.#beforeRun();
     return playRound(lab, settings, seed, conditions);
   }
 
-  private runsOf(variant: string): readonly SearchRun[] {
-    return this.runs.filter((run) => run.variant === variant);
+  #runsOf(variant: string): readonly SearchRun[] {
+    return this.#runs.filter((run) => run.variant === variant);
   }
 
-  private requiredProperties(variant: string): readonly Property<AnyLabTypes>[] {
-    return this.lab.properties(this.settingsOf(variant)).filter(({ breaksOnPurpose }) => !breaksOnPurpose);
+  #requiredProperties(variant: string): readonly Property<AnyLabTypes>[] {
+    return this.#lab.properties(this.#settingsOf(variant)).filter(({ breaksOnPurpose }) => !breaksOnPurpose);
   }
 
-  private settingsOf(variant: string): object {
-    return { ...defaultSettings(this.lab), ...this.lab.variants[variant] };
+  #settingsOf(variant: string): object {
+    return { ...defaultSettings(this.#lab), ...this.#lab.variants[variant] };
   }
 
-  private fewestNodes(variant: string): number {
-    return hasFixedSize(this.lab) ? this.nodesForAllGroups(variant) : minGroupSize(this.lab);
+  #fewestNodes(variant: string): number {
+    return hasFixedSize(this.#lab) ? this.#nodesForAllGroups(variant) : minGroupSize(this.#lab);
   }
 
   /** Enough nodes for the special roles, such as a coordinator, and for a majority and a minority among the others. */
-  private nodesForQuorums(variant: string): number {
-    const enough = this.lab.group.specialRoles + MIN_NODES;
-    return hasFixedSize(this.lab) ? this.nodesForAllGroups(variant) : Math.min(enough, this.nodeCount);
+  #nodesForQuorums(variant: string): number {
+    const enough = this.#lab.group.specialRoles + MIN_NODES;
+    return hasFixedSize(this.#lab) ? this.#nodesForAllGroups(variant) : Math.min(enough, this.#nodeCount);
   }
 
   /** How many nodes fill one group of each size that the lab asks for. 0 if all nodes play in one group. */
-  private nodesForAllGroups(variant: string): number {
-    return fixedSizesOf(this.lab, this.settingsOf(variant)).reduce((a, b) => a + b, 0);
+  #nodesForAllGroups(variant: string): number {
+    return fixedSizesOf(this.#lab, this.#settingsOf(variant)).reduce((a, b) => a + b, 0);
   }
 
-  private nodeCountFor(variant: string): number {
-    return Math.max(this.nodeCount, this.nodesForAllGroups(variant));
+  #nodeCountFor(variant: string): number {
+    return Math.max(this.#nodeCount, this.#nodesForAllGroups(variant));
   }
 }
 

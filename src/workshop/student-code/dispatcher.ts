@@ -46,33 +46,33 @@ type AnswerCallback = (body: never) => void;
 export class Dispatcher {
   /** `start`, and a handler for each type of message. The node calls them like those of a built-in protocol. */
   readonly handlers: object;
-  private readonly contract: HostContract;
-  private readonly calls: CallTable;
-  private readonly sendEvent: ReturnType<Connect>;
+  readonly #contract: HostContract;
+  readonly #calls: CallTable;
+  readonly #sendEvent: ReturnType<Connect>;
   /** Has an entry for each timer or call under way. */
-  private readonly cancelByCallbackId = new Map<unknown, Cancel>();
-  private readonly unansweredMessages = new Map<unknown, { readonly type: string; readonly answer: AnswerCallback }>();
-  private readonly waitingEvents: CodeEvent[] = [];
-  private messageCount = 0;
-  private isInStep = false;
+  readonly #cancelByCallbackId = new Map<unknown, Cancel>();
+  readonly #unansweredMessages = new Map<unknown, { readonly type: string; readonly answer: AnswerCallback }>();
+  readonly #waitingEvents: CodeEvent[] = [];
+  #messageCount = 0;
+  #isInStep = false;
 
   constructor(contract: HostContract, connect: Connect) {
-    this.contract = contract;
-    this.calls = {
+    this.#contract = contract;
+    this.#calls = {
       ...contract.callsOf(this),
-      cancel: (id) => this.cancel(id),
-      answer: (messageId, body) => this.answer(messageId, body),
+      cancel: (id) => this.#cancel(id),
+      answer: (messageId, body) => this.#answer(messageId, body),
     };
     const messageHandlers = contract.messageTypes.map((type) => [
       type,
-      (from: NodeId, body: object, answer: AnswerCallback) => this.deliverMessage(type, from, body, answer),
+      (from: NodeId, body: object, answer: AnswerCallback) => this.#deliverMessage(type, from, body, answer),
     ]);
     const start = () => {
-      this.deliver(['create', contract.hostFields]);
-      this.deliver(['start']);
+      this.#deliver(['create', contract.hostFields]);
+      this.#deliver(['start']);
     };
     this.handlers = { ...Object.fromEntries(messageHandlers), start };
-    this.sendEvent = connect(this);
+    this.#sendEvent = connect(this);
   }
 
   /**
@@ -80,19 +80,19 @@ export class Dispatcher {
    * the transport must stop the code.
    */
   dispatch(name: string, args: readonly unknown[]): unknown {
-    if (!Object.hasOwn(this.calls, name)) throw new Mistake(UNREADABLE);
-    return this.calls[name]!(...args);
+    if (!Object.hasOwn(this.#calls, name)) throw new Mistake(UNREADABLE);
+    return this.#calls[name]!(...args);
   }
 
   /** Cancels all of the code's timers and calls. */
   stop(): void {
-    for (const id of [...this.cancelByCallbackId.keys()]) this.cancel(id);
+    for (const id of [...this.#cancelByCallbackId.keys()]) this.#cancel(id);
   }
 
   /** Returns a function that runs the code's callback with this id. The callback itself stays in the sandbox. */
   remoteCallback(id: unknown): (...args: readonly unknown[]) => unknown {
-    if (typeof id !== 'number' || this.cancelByCallbackId.has(id)) throw new Mistake(UNREADABLE);
-    return (...args) => this.deliver(['callback', id, args]);
+    if (typeof id !== 'number' || this.#cancelByCallbackId.has(id)) throw new Mistake(UNREADABLE);
+    return (...args) => this.#deliver(['callback', id, args]);
   }
 
   /**
@@ -100,14 +100,14 @@ export class Dispatcher {
    * this id, or until the code cancels it.
    */
   startCancellable(id: unknown, begin: (onEnd: (...args: readonly unknown[]) => void) => Cancel): void {
-    if (this.cancelByCallbackId.size >= MAX_PENDING)
+    if (this.#cancelByCallbackId.size >= MAX_PENDING)
       throw new Mistake(`It has more than ${MAX_PENDING} timers and calls under way at once.`);
     const callback = this.remoteCallback(id);
     const cancel = begin((...args) => {
-      this.cancelByCallbackId.delete(id);
+      this.#cancelByCallbackId.delete(id);
       callback(...args);
     });
-    this.cancelByCallbackId.set(id, cancel);
+    this.#cancelByCallbackId.set(id, cancel);
   }
 
   /** The calls that both a Raft and a lab's protocol may make. */
@@ -123,34 +123,34 @@ export class Dispatcher {
     };
   }
 
-  private cancel(id: unknown): void {
-    this.cancelByCallbackId.get(id)?.();
-    this.cancelByCallbackId.delete(id);
+  #cancel(id: unknown): void {
+    this.#cancelByCallbackId.get(id)?.();
+    this.#cancelByCallbackId.delete(id);
   }
 
   /** Only the first answer to a message counts. */
-  private answer(messageId: unknown, body: unknown): void {
-    const message = this.unansweredMessages.get(messageId);
-    this.unansweredMessages.delete(messageId);
-    message?.answer(this.contract.checkedAnswer(message.type, body) as never);
+  #answer(messageId: unknown, body: unknown): void {
+    const message = this.#unansweredMessages.get(messageId);
+    this.#unansweredMessages.delete(messageId);
+    message?.answer(this.#contract.checkedAnswer(message.type, body) as never);
   }
 
-  private deliverMessage(type: string, from: NodeId, body: object, answer: AnswerCallback): void {
-    this.messageCount += 1;
-    this.unansweredMessages.set(this.messageCount, { type, answer });
-    this.unansweredMessages.delete(this.messageCount - MAX_UNANSWERED);
-    this.deliver(['message', type, from, body, this.messageCount]);
+  #deliverMessage(type: string, from: NodeId, body: object, answer: AnswerCallback): void {
+    this.#messageCount += 1;
+    this.#unansweredMessages.set(this.#messageCount, { type, answer });
+    this.#unansweredMessages.delete(this.#messageCount - MAX_UNANSWERED);
+    this.#deliver(['message', type, from, body, this.#messageCount]);
   }
 
-  private deliver(event: CodeEvent): unknown {
-    if (this.isInStep) return void this.waitingEvents.push(event);
-    this.isInStep = true;
+  #deliver(event: CodeEvent): unknown {
+    if (this.#isInStep) return void this.#waitingEvents.push(event);
+    this.#isInStep = true;
     try {
-      const result = this.sendEvent(event);
-      for (let next = this.waitingEvents.shift(); next; next = this.waitingEvents.shift()) this.sendEvent(next);
+      const result = this.#sendEvent(event);
+      for (let next = this.#waitingEvents.shift(); next; next = this.#waitingEvents.shift()) this.#sendEvent(next);
       return result;
     } finally {
-      this.isInStep = false;
+      this.#isInStep = false;
     }
   }
 }

@@ -30,6 +30,8 @@ export interface StudentProgram {
 
 type Callback = (...args: never[]) => unknown;
 
+type StubHandlers = { readonly [handler: string]: ((...args: unknown[]) => void) | undefined };
+
 /**
  * The client stub of the remote procedure calls between a student's code and its node: it turns the code's calls into
  * data, and the node's events into calls. Only a callback's id crosses to the node. The stub runs in the
@@ -37,43 +39,43 @@ type Callback = (...args: never[]) => unknown;
  */
 export class Stub {
   readonly transport: CallTransport;
-  private readonly program: StudentProgram;
-  private readonly callbacks = new Map<number, Callback>();
-  private lastCallbackId = 0;
+  readonly #program: StudentProgram;
+  readonly #callbacks = new Map<number, Callback>();
+  #lastCallbackId = 0;
   /** The student's handlers: `start`, and one for each type of message. */
-  private handlers: { readonly [handler: string]: ((...args: unknown[]) => void) | undefined } = {};
+  #handlers: StubHandlers = {};
 
   constructor(transport: CallTransport, program: StudentProgram) {
     this.transport = transport;
-    this.program = program;
+    this.#program = program;
   }
 
   /** @returns the callback's result, if the event runs a callback */
   receive(event: CodeEvent): unknown {
     switch (event[0]) {
       case 'callback':
-        return this.callbacks.get(event[1])?.(...(event[2] as never[]));
+        return this.#callbacks.get(event[1])?.(...(event[2] as never[]));
       case 'message':
-        return this.handleMessage(event[1], event[2], event[3], event[4]);
+        return this.#handleMessage(event[1], event[2], event[3], event[4]);
       case 'start':
-        return void this.handlers['start']?.();
+        return void this.#handlers['start']?.();
       case 'create':
-        return this.create(event[1]);
+        return this.#create(event[1]);
     }
   }
 
   /** Registers a callback that the node may call again and again, and returns its id. */
   registerCallback(callback: Callback): number {
-    this.lastCallbackId += 1;
-    this.callbacks.set(this.lastCallbackId, callback);
-    return this.lastCallbackId;
+    this.#lastCallbackId += 1;
+    this.#callbacks.set(this.#lastCallbackId, callback);
+    return this.#lastCallbackId;
   }
 
   /** Registers a callback that runs at most once, and returns its id. `callName` is only for error messages. */
   registerOnce(callName: string, callback: Callback): number {
     checkCallback(callName, callback);
     const id = this.registerCallback((...args) => {
-      this.callbacks.delete(id);
+      this.#callbacks.delete(id);
       callback(...args);
     });
     return id;
@@ -82,7 +84,7 @@ export class Stub {
   /** After the cancellation, the callback doesn't run, even if its event is already on its way. */
   cancellerOf(id: number): Cancel {
     return () => {
-      if (this.callbacks.delete(id)) this.transport.post('cancel', [id]);
+      if (this.#callbacks.delete(id)) this.transport.post('cancel', [id]);
     };
   }
 
@@ -100,17 +102,18 @@ export class Stub {
     };
   }
 
-  private create(hostFields: object): void {
-    const handlers = this.program.create(this, hostFields as never);
+  #create(hostFields: object): void {
+    const handlers = this.#program.create(this, hostFields as never);
     if (typeof handlers !== 'object' || handlers === null)
       throw new Mistake('The function that gets the host must return an object, with a function for each message.');
-    this.handlers = handlers as Stub['handlers'];
+    this.#handlers = handlers as StubHandlers;
   }
 
-  private handleMessage(type: string, from: NodeId, body: object, messageId: number): void {
-    const { program, transport } = this;
+  #handleMessage(type: string, from: NodeId, body: object, messageId: number): void {
+    const { transport } = this;
+    const program = this.#program;
     const post = (answer: unknown) => transport.post('answer', [messageId, answer]);
-    this.handlers[type]?.(
+    this.#handlers[type]?.(
       from,
       body,
       program.answer ? (answer: unknown) => program.answer?.(type, answer, post) : post,

@@ -53,7 +53,7 @@ test('each name on the architecture’s walks through the code is declared in it
   const stops = [...textOf('docs/architecture.md').matchAll(STOP)];
   const isDeclared = (name: string, file: string) =>
     file.endsWith(`/${name}.svelte`) ||
-    new RegExp(`(\\b(class|interface|type|function|const) |^  (async |private |readonly )*)${name}\\b`, 'm').test(
+    new RegExp(`(\\b(class|interface|type|function|const) |^  (async |readonly )*#?)${name}\\b`, 'm').test(
       textOf(file),
     );
   const stale = stops.filter(([, names, file]) => !names!.split('.').every((name) => isDeclared(name, file!)));

@@ -23,7 +23,7 @@ type Value = v.InferOutput<typeof valueSchema>;
 class StoreThenSend implements Protocol<Value> {
   readonly host: Host<Value>;
   readonly received: number[] = [];
-  private waiting: { count: number; reached: () => void } | null = null;
+  #waiting: { count: number; reached: () => void } | null = null;
 
   constructor(host: Host<Value>) {
     this.host = host;
@@ -39,11 +39,11 @@ class StoreThenSend implements Protocol<Value> {
 
   receive(_from: NodeId, { value }: Value): void {
     this.received.push(value);
-    if (this.waiting && this.received.length >= this.waiting.count) this.waiting.reached();
+    if (this.#waiting && this.received.length >= this.#waiting.count) this.#waiting.reached();
   }
 
   reached(count: number): Promise<void> {
-    return new Promise((reached) => (this.waiting = { count, reached }));
+    return new Promise((reached) => (this.#waiting = { count, reached }));
   }
 }
 
@@ -57,8 +57,8 @@ const storeThenSend: ProtocolDefinition<Value, StoreThenSend> = {
 
 class Keeper {
   readonly mesh: Mesh;
-  private readonly recorder = new Recorder();
-  private readonly lifecycle: NodeLifecycle<StoreThenSend>;
+  readonly #recorder = new Recorder();
+  readonly #lifecycle: NodeLifecycle<StoreThenSend>;
 
   constructor(self: RoomMember, stunPort: number) {
     const timers = new TabTimers();
@@ -74,7 +74,7 @@ class Keeper {
       changed: () => {},
     });
     this.mesh.ice = { direct: { iceServers: [{ urls: `stun:${location.hostname}:${stunPort}` }] }, relayed: null };
-    this.lifecycle = new NodeLifecycle({
+    this.#lifecycle = new NodeLifecycle({
       room: TEST_ROOM,
       transport: this.mesh,
       signer: simulatedSigner(self.id),
@@ -85,15 +85,15 @@ class Keeper {
       onStarted: () => {},
       onCrashed: () => {},
       renew: () => {},
-      trace: this.recorder.record,
+      trace: this.#recorder.record,
       changed: () => {},
     });
   }
 
   /** Starts the node, and returns what it found on its disk. */
   async live(): Promise<number[]> {
-    await this.lifecycle.start();
-    const { disk } = this.protocol.host;
+    await this.#lifecycle.start();
+    const { disk } = this.#protocol.host;
     return disk.keys().map((key) => disk.get(key) as number);
   }
 
@@ -107,28 +107,28 @@ class Keeper {
       });
     const startedAt = performance.now();
     for (let value = 1; value <= count; value++) {
-      this.lifecycle.node!.step(() => this.protocol.put(value));
+      this.#lifecycle.node!.step(() => this.#protocol.put(value));
       do await turn();
       while (performance.now() < startedAt + value);
     }
   }
 
   reached(count: number): Promise<void> {
-    return this.protocol.reached(count);
+    return this.#protocol.reached(count);
   }
 
   received(): readonly number[] {
-    return this.protocol.received;
+    return this.#protocol.received;
   }
 
   /** How many entries each restart has found, according to the trace. */
   restarts(): number[] {
-    const { events } = this.recorder.since(0, Infinity);
+    const { events } = this.#recorder.since(0, Infinity);
     return events.flatMap((event) => (event.type === 'restart' ? event.entries : []));
   }
 
-  private get protocol(): StoreThenSend {
-    return this.lifecycle.protocols!;
+  get #protocol(): StoreThenSend {
+    return this.#lifecycle.protocols!;
   }
 }
 

@@ -35,11 +35,11 @@ const EPOCH: Milliseconds = 1.7e12;
 /** A few replicas of one engine, each with its own clock. Edits only travel when the test says so. */
 export class MergeClass {
   readonly members: readonly Member[];
-  private readonly time = { now: EPOCH };
+  readonly #time = { now: EPOCH };
 
   constructor({ make, replicas, skewMs = [] }: MergeClassOptions) {
     this.members = Array.from({ length: replicas }, (_, index) => {
-      const wallClock = () => this.time.now + (skewMs[index] ?? 0);
+      const wallClock = () => this.#time.now + (skewMs[index] ?? 0);
       return new Member(make, { self: { node: testNodeId(index), incarnation: 1 }, wallClock });
     });
   }
@@ -49,7 +49,7 @@ export class MergeClass {
   }
 
   pass(forMs: Milliseconds): void {
-    this.time.now += forMs;
+    this.#time.now += forMs;
   }
 
   /** One replica edits, a millisecond later, and all others sync with it at once. */
@@ -76,11 +76,11 @@ export class Member {
   readonly world: EngineContext;
   /** All edits that it knows, including its own, in the order in which it learnt of them. */
   readonly known: AppliedEdit[] = [];
-  private readonly seen = new Map<ReplicaKey, number>();
-  private readonly make: MakeEngine;
+  readonly #seen = new Map<ReplicaKey, number>();
+  readonly #make: MakeEngine;
 
   constructor(make: MakeEngine, world: EngineContext) {
-    this.make = make;
+    this.#make = make;
     this.world = world;
     this.engine = make(world);
   }
@@ -88,25 +88,25 @@ export class Member {
   /** The same node after a restart with amnesia. */
   nextIncarnation(): Member {
     const { self, wallClock } = this.world;
-    return new Member(this.make, { self: { ...self, incarnation: self.incarnation + 1 }, wallClock });
+    return new Member(this.#make, { self: { ...self, incarnation: self.incarnation + 1 }, wallClock });
   }
 
   edit(action: BoardAction, apply: Apply = (engine, edit) => engine.apply(edit)): AppliedEdit {
     const { self, wallClock } = this.world;
-    const number = (this.seen.get(replicaKeyOf(self)) ?? 0) + 1;
-    const seen = new Map(this.seen).set(replicaKeyOf(self), number);
+    const number = (this.#seen.get(replicaKeyOf(self)) ?? 0) + 1;
+    const seen = new Map(this.#seen).set(replicaKeyOf(self), number);
     const edit: Edit = { author: self, number, seen, wallClockMs: wallClock(), action };
     const applied = { edit, operation: apply(this.engine, edit) };
     if ((applied.operation?.length ?? 0) > MAX_OPERATION_BYTES) throw new Error('too long');
-    this.note(applied);
+    this.#note(applied);
     return applied;
   }
 
   /** Whether it has everything that this edit depends on. */
   isReadyFor({ edit }: AppliedEdit): boolean {
-    const isNext = (this.seen.get(replicaKeyOf(edit.author)) ?? 0) === edit.number - 1;
+    const isNext = (this.#seen.get(replicaKeyOf(edit.author)) ?? 0) === edit.number - 1;
     const own = replicaKeyOf(edit.author);
-    return isNext && [...edit.seen].every(([key, count]) => key === own || count <= (this.seen.get(key) ?? 0));
+    return isNext && [...edit.seen].every(([key, count]) => key === own || count <= (this.#seen.get(key) ?? 0));
   }
 
   /** Copies the bytes, as every network does. */
@@ -115,18 +115,18 @@ export class Member {
     if (!this.isReadyFor(applied)) throw new Error(`${editIdOf(edit)} comes before its past`);
     if (operation !== null && !this.engine.receive(edit, operation.slice()))
       throw new Error('an operation was refused');
-    this.note(applied);
+    this.#note(applied);
   }
 
   /** Takes every edit that the other has and this one lacks, as one message. */
   syncFrom(other: Member): void {
     this.engine.inTransaction(() => {
-      for (const edit of other.known) if (!hasSeenEdit(this.seen, edit.edit)) this.take(edit);
+      for (const edit of other.known) if (!hasSeenEdit(this.#seen, edit.edit)) this.take(edit);
     });
   }
 
-  private note(edit: AppliedEdit): void {
+  #note(edit: AppliedEdit): void {
     this.known.push(edit);
-    this.seen.set(replicaKeyOf(edit.edit.author), edit.edit.number);
+    this.#seen.set(replicaKeyOf(edit.edit.author), edit.edit.number);
   }
 }

@@ -11,32 +11,32 @@ export const WAYS_TO_THROW = ['applying', 'receiving', 'reading', 'ending a tran
 /** Yjs, with a bug that shows at one moment. */
 export function throwingEngine(moment: (typeof WAYS_TO_THROW)[number]): EngineFactory {
   class Throwing extends YjsEngine {
-    private hasMetFatalKey = false;
+    #hasMetFatalKey = false;
 
     override applyWithDifference(edit: Edit): EditOutcome {
-      this.reach('applying', edit);
+      this.#reach('applying', edit);
       return super.applyWithDifference(edit);
     }
 
     override receive(edit: Edit, operation: EngineOperation): boolean {
-      this.reach('receiving', edit);
+      this.#reach('receiving', edit);
       return super.receive(edit, operation);
     }
 
     override read(field: string, kind: FieldKind): FieldContent {
-      this.reach('reading');
+      this.#reach('reading');
       return super.read(field, kind);
     }
 
     override inTransaction<Result>(receive: () => Result): Result {
       const result = super.inTransaction(receive);
-      this.reach('ending a transaction');
+      this.#reach('ending a transaction');
       return result;
     }
 
-    private reach(now: typeof moment, edit?: Edit): void {
-      this.hasMetFatalKey ||= edit?.action.key === FATAL_KEY;
-      if (this.hasMetFatalKey && now === moment) throw new Error('out of order');
+    #reach(now: typeof moment, edit?: Edit): void {
+      this.#hasMetFatalKey ||= edit?.action.key === FATAL_KEY;
+      if (this.#hasMetFatalKey && now === moment) throw new Error('out of order');
     }
   }
   return (world) => new Throwing(world);

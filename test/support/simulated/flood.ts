@@ -9,12 +9,12 @@ type Message = v.InferOutput<typeof schema>;
 
 /** The smallest gossip protocol: a node that receives something new sends it to all its other neighbours. */
 export class Flood implements Protocol<Message> {
-  private readonly host: Host<Message>;
-  private readonly seen = new Set<string>();
-  private broadcasts = 0;
+  readonly #host: Host<Message>;
+  readonly #seen = new Set<string>();
+  #broadcasts = 0;
 
   constructor(host: Host<Message>) {
-    this.host = host;
+    this.#host = host;
   }
 
   start(): void {}
@@ -22,18 +22,18 @@ export class Flood implements Protocol<Message> {
   stop(): void {}
 
   broadcast(payload: Json): void {
-    const { self, incarnation } = this.host;
-    this.spread({ id: `${self}.${incarnation}.${++this.broadcasts}`, payload });
+    const { self, incarnation } = this.#host;
+    this.#spread({ id: `${self}.${incarnation}.${++this.#broadcasts}`, payload });
   }
 
   receive(from: NodeId, message: Message): void {
-    if (!this.seen.has(message.id)) this.spread(message, from);
+    if (!this.#seen.has(message.id)) this.#spread(message, from);
   }
 
-  private spread(message: Message, cameFrom?: NodeId): void {
-    this.seen.add(message.id);
-    for (const id of this.host.neighbours()) if (id !== cameFrom) this.host.send(id, message);
-    this.host.record('deliver', { id: message.id });
+  #spread(message: Message, cameFrom?: NodeId): void {
+    this.#seen.add(message.id);
+    for (const id of this.#host.neighbours()) if (id !== cameFrom) this.#host.send(id, message);
+    this.#host.record('deliver', { id: message.id });
   }
 }
 

@@ -7,8 +7,8 @@ import type { NodeId } from '#src/node/vocabulary.ts';
  * pause and a later crash of the same node reveal it.
  */
 class LazyStorage extends ValueStorage {
-  private readonly memory = new Set<number>();
-  private isLazy = false;
+  readonly #memory = new Set<number>();
+  #isLazy = false;
 
   override start(): void {
     // A node only notices a pause when one of its timers is late.
@@ -17,17 +17,17 @@ class LazyStorage extends ValueStorage {
   }
 
   resumed(): void {
-    this.isLazy = true;
+    this.#isLazy = true;
   }
 
   override receive(from: NodeId, message: StorageMessage): void {
-    if (!this.isLazy || message.type === 'kept') return super.receive(from, message);
-    this.memory.add(message.value);
+    if (!this.#isLazy || message.type === 'kept') return super.receive(from, message);
+    this.#memory.add(message.value);
     this.host.send(from, { type: 'kept', value: message.value });
   }
 
   override has(value: number): boolean {
-    return this.memory.has(value) || super.has(value);
+    return this.#memory.has(value) || super.has(value);
   }
 }
 

@@ -28,29 +28,29 @@ export class RaftBench {
   persisted: Partial<Persisted>;
   asked: Asked[] = [];
   leads = false;
-  private readonly raft: Raft;
-  private player!: Player;
-  private incarnation = 0;
+  readonly #raft: Raft;
+  #player!: Player;
+  #incarnation = 0;
 
   constructor(raft: Raft, persisted: Partial<Persisted> = {}) {
-    this.raft = raft;
+    this.#raft = raft;
     this.persisted = persisted;
     this.restart();
   }
 
   /** What it hasn't stored is lost. */
   restart(): void {
-    this.incarnation += 1;
+    this.#incarnation += 1;
     this.leads = false;
-    this.player = this.raft(this.host(this.incarnation));
-    this.player.start?.();
+    this.#player = this.#raft(this.#host(this.#incarnation));
+    this.#player.start?.();
   }
 
   /** Its answers to a question from another member, or from a client. There's one at most. */
   ask<M extends keyof Messages>(from: NodeId, type: M, body: Messages[M][0]): Messages[M][1][] {
     const answers: Messages[M][1][] = [];
     const answer = (said: Messages[M][1]) => void answers.push(said);
-    this.player[type]?.(from, body as never, answer as never);
+    this.#player[type]?.(from, body as never, answer as never);
     return answers;
   }
 
@@ -69,8 +69,8 @@ export class RaftBench {
     answer({ term: (body as { term: number }).term, yes });
   }
 
-  private host(incarnation: number): Host {
-    const isNow = () => incarnation === this.incarnation;
+  #host(incarnation: number): Host {
+    const isNow = () => incarnation === this.#incarnation;
     return {
       self: SELF,
       group: [SELF, A, B],

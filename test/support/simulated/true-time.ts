@@ -2,16 +2,16 @@ import type { Milliseconds } from '#src/node/vocabulary.ts';
 
 /** True time that the test controls. */
 export class TrueTime {
-  private time: Milliseconds;
+  #time: Milliseconds;
 
   constructor(time: Milliseconds = 0) {
-    this.time = time;
+    this.#time = time;
   }
 
-  readonly now = (): Milliseconds => this.time;
+  readonly now = (): Milliseconds => this.#time;
 
   pass(duration: Milliseconds): void {
-    this.time += duration;
+    this.#time += duration;
   }
 }
 

@@ -26,10 +26,10 @@ const ticks: { [id: string]: number } = {};
 
 class BarePeer {
   readonly connection: RoomConnection;
-  private readonly recorder = new Recorder(1_000);
-  private readonly telemetry: Telemetry;
-  private readonly reporter: Reporter;
-  private messages = 0;
+  readonly #recorder = new Recorder(1_000);
+  readonly #telemetry: Telemetry;
+  readonly #reporter: Reporter;
+  #messages = 0;
   board: BareBoard | null = null;
 
   constructor(room: RoomCode, seat: number) {
@@ -37,21 +37,21 @@ class BarePeer {
       room,
       kind: 'node',
       name: () => '',
-      changed: () => this.reporter.changed(),
+      changed: () => this.#reporter.changed(),
       device: { ...tabDevice(room, `bare.${seat}`), startAnew() {} },
-      onRoomState: () => this.reporter.changed(),
+      onRoomState: () => this.#reporter.changed(),
       // It chooses no neighbours, so only observers want a link.
       willChoose: () => true,
       telemetry: {
-        subscribed: (by, watch) => this.telemetry.subscribe(by, watch),
+        subscribed: (by, watch) => this.#telemetry.subscribe(by, watch),
         boardFrameReceived: (by, frame) => this.board?.answer(by, frame),
       },
     });
     const { timers, mesh } = this.connection;
-    this.telemetry = telemetryOf(this.connection, this.recorder);
-    this.reporter = new Reporter(
+    this.#telemetry = telemetryOf(this.connection, this.#recorder);
+    this.#reporter = new Reporter(
       timers,
-      () => this.report(),
+      () => this.#report(),
       () => mesh.slowdown,
     );
     this.connection.start();
@@ -63,11 +63,11 @@ class BarePeer {
 
   /** Nothing before a lab is open. */
   speak(): Sent[] {
-    const { mates } = this;
+    const mates = this.#mates;
     const to = mates[Math.floor(Math.random() * mates.length)];
     if (to === undefined) return [];
     const protocol = Math.random() < 0.5 ? teamLabOf(this.connection.roomState.lesson)!.lab : 'membership';
-    const about = { to, protocol, kind: 'told', message: (this.messages += 1), bytes: 120 };
+    const about = { to, protocol, kind: 'told', message: (this.#messages += 1), bytes: 120 };
     this.record({ type: 'send', ...about });
     return [{ ...about, from: this.id, tick: ticks[this.id]! }];
   }
@@ -85,21 +85,25 @@ class BarePeer {
       monotonic: at,
     };
     // In a lecture, every clock is full.
-    const known = new Set([this.id, ...this.mates, ...Object.keys(ticks)]);
+    const known = new Set([this.id, ...this.#mates, ...Object.keys(ticks)]);
     const entries = [...known].filter((id) => id in ticks).slice(0, MAX_CLOCK_ENTRIES);
-    this.recorder.record({ ...stamp, vector: Object.fromEntries(entries.map((id) => [id, ticks[id]!])), ...happening });
+    this.#recorder.record({
+      ...stamp,
+      vector: Object.fromEntries(entries.map((id) => [id, ticks[id]!])),
+      ...happening,
+    });
   }
 
-  private get mates(): readonly NodeId[] {
+  get #mates(): readonly NodeId[] {
     const { teams = [] } = teamLabOf(this.connection.roomState.lesson) ?? {};
     return teams.find((team) => team.includes(this.id))?.filter((id) => id !== this.id) ?? [];
   }
 
-  private report(): boolean {
+  #report(): boolean {
     const { mesh } = this.connection;
     const others = mesh.members().flatMap(({ id, role }) => (role === 'node' ? [id] : []));
     const link = { link: 'open', path: 'host', queuedBytes: 0, overflowed: 0 } as const;
-    const linked = new Set([...this.mates, ...ringSuccessors(this.id, others, { activeView: 8 }, () => true)]);
+    const linked = new Set([...this.#mates, ...ringSuccessors(this.id, others, { activeView: 8 }, () => true)]);
     const links = [...linked].map((id) => ({ ...link, id, rttMs: 3 }));
     mesh.report({
       type: 'report',

@@ -4,13 +4,13 @@ import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 /** Builds the events of one incarnation of a node. The test says what it knows of other nodes. */
 export class TracedIncarnation {
-  private readonly node: NodeId;
-  private readonly incarnation: number;
-  private sequence = 0;
+  readonly #node: NodeId;
+  readonly #incarnation: number;
+  #sequence = 0;
 
   constructor(node: NodeId, incarnation = 1) {
-    this.node = node;
-    this.incarnation = incarnation;
+    this.#node = node;
+    this.#incarnation = incarnation;
   }
 
   did<H extends EventBody>(
@@ -18,8 +18,10 @@ export class TracedIncarnation {
     happening: H,
     knows: { readonly [id: string]: number } = {},
   ): EventStamp & H {
-    this.sequence += 1;
-    const { node, incarnation, sequence } = this;
+    this.#sequence += 1;
+    const node = this.#node;
+    const incarnation = this.#incarnation;
+    const sequence = this.#sequence;
     const vector = { ...knows, [node]: tickOf({ incarnation, sequence }) };
     const stamp = { node, incarnation, sequence, lamport: sequence, vector };
     return { ...stamp, at, wallClockMs: at, monotonic: at, ...happening };

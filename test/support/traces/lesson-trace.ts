@@ -30,17 +30,17 @@ export interface LessonOptions {
 /** Broadcasts in a cluster, whose trace pictures are drawn from. The same seed gives the same picture. */
 export class Lesson {
   readonly cluster: Cluster<Flood>;
-  private readonly events: TraceEvent[] = [];
-  private readonly chance: Random;
-  private readonly options: LessonOptions;
-  private version = 0;
-  private said = 0;
+  readonly #events: TraceEvent[] = [];
+  readonly #chance: Random;
+  readonly #options: LessonOptions;
+  #version = 0;
+  #said = 0;
 
   constructor(options: LessonOptions) {
-    this.options = options;
+    this.#options = options;
     const { nodes, seed, degree = nodes, background = true, delay = { leastMs: 20, mostMs: 90 } } = options;
-    this.chance = new Random(`${seed} lesson`);
-    const weather = this.chance.fork('delay');
+    this.#chance = new Random(`${seed} lesson`);
+    const weather = this.#chance.fork('delay');
     this.cluster = new Cluster({
       nodes,
       seed,
@@ -50,7 +50,7 @@ export class Lesson {
         if (background) node.add(timeSync);
         return node.add(flood);
       },
-      trace: (event) => this.events.push(onThatDay(event)),
+      trace: (event) => this.#events.push(onThatDay(event)),
     });
     for (let b = 1; b < nodes; b++)
       for (let a = Math.max(0, b - Math.ceil(degree / 2)); a < b; a++) this.cluster.link(a, b);
@@ -61,11 +61,11 @@ export class Lesson {
     const { time, members } = this.cluster;
     const end = time.now() + ms;
     for (;;) {
-      const gap = (1_000 / this.options.saidPerSecond) * (0.5 + this.chance.next());
+      const gap = (1_000 / this.#options.saidPerSecond) * (0.5 + this.#chance.next());
       if (time.now() + gap > end) break;
       time.runFor(gap);
-      const speaker = members[this.chance.below(members.length)]!;
-      if (speaker.isRunning) speaker.protocols.broadcast(`news ${++this.said}`);
+      const speaker = members[this.#chance.below(members.length)]!;
+      if (speaker.isRunning) speaker.protocols.broadcast(`news ${++this.#said}`);
     }
     time.runUntil(end);
     return this;
@@ -73,19 +73,19 @@ export class Lesson {
 
   /** Applies link rules and tells all nodes, as a teacher does. */
   order(title: string, rules: readonly LinkRule[]): this {
-    this.version += 1;
+    this.#version += 1;
     this.cluster.setRules(rules);
     for (const { node, id, isRunning } of this.cluster.members) {
       const links = rules
         .filter(({ from }) => from === id)
         .map(({ from: _, to, ...rule }) => ({ to, rule }) as ActiveFaults['links'][number]);
-      if (isRunning) node.recordOrder({ title, version: this.version, under: { links, node: {} } });
+      if (isRunning) node.recordOrder({ title, version: this.#version, under: { links, node: {} } });
     }
     return this;
   }
 
   trace(): LessonTrace {
-    return { events: this.events, nodes: this.cluster.members.map(({ id }) => id) };
+    return { events: this.#events, nodes: this.cluster.members.map(({ id }) => id) };
   }
 }
 

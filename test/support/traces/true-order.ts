@@ -12,43 +12,43 @@ import { TEST_ROOM } from '../node-ids.ts';
 export class TrueOrder {
   readonly events: TraceEvent[] = [];
   /** For each event, one bit for each event before it. */
-  private readonly pasts: Uint32Array[] = [];
+  readonly #pasts: Uint32Array[] = [];
   /** For each event, its direct causes. */
   readonly causes: (readonly number[])[] = [];
-  private readonly newest = new Map<NodeId, number>();
-  private readonly sendings = new Map<string, number>();
-  private handling = '';
+  readonly #newest = new Map<NodeId, number>();
+  readonly #sendings = new Map<string, number>();
+  #handling = '';
 
   /** Call this before the node starts. */
   watch(node: Node): void {
     const receive = node.receive.bind(node);
     node.receive = (from, arrived) => {
       const frame = headerOf(arrived);
-      this.handling = frame ? frameKey(frame.sender, frame.incarnation, frame.message) : '';
+      this.#handling = frame ? frameKey(frame.sender, frame.incarnation, frame.message) : '';
       receive(from, arrived);
     };
   }
 
-  readonly trace = (event: TraceEvent): void => this.take(event, this.handling);
+  readonly trace = (event: TraceEvent): void => this.take(event, this.#handling);
 
   /** @param frame the key of the frame that was received */
   take(event: TraceEvent, frame: string): void {
     const index = this.events.push(event) - 1;
     const { node, incarnation } = event;
     const causes: number[] = [];
-    const before = this.newest.get(node);
+    const before = this.#newest.get(node);
     if (before !== undefined) causes.push(before);
-    if (event.type === 'receive') causes.push(this.sendings.get(frame)!);
+    if (event.type === 'receive') causes.push(this.#sendings.get(frame)!);
     if (event.type === 'send') {
-      this.sendings.set(frameKey(node, incarnation, event.message), index);
+      this.#sendings.set(frameKey(node, incarnation, event.message), index);
     }
-    this.newest.set(node, index);
+    this.#newest.set(node, index);
     this.causes.push(causes);
-    this.pasts.push(this.pastOf(causes, index));
+    this.#pasts.push(this.#pastOf(causes, index));
   }
 
   isBefore(a: number, b: number): boolean {
-    return a < b && (this.pasts[b]![a >> 5]! & (1 << (a & 31))) !== 0;
+    return a < b && (this.#pasts[b]![a >> 5]! & (1 << (a & 31))) !== 0;
   }
 
   order(a: number, b: number): 'before' | 'after' | 'equal' | 'concurrent' {
@@ -57,10 +57,10 @@ export class TrueOrder {
     return this.isBefore(b, a) ? 'after' : 'concurrent';
   }
 
-  private pastOf(causes: readonly number[], index: number): Uint32Array {
+  #pastOf(causes: readonly number[], index: number): Uint32Array {
     const past = new Uint32Array((index >> 5) + 1);
     for (const cause of causes) {
-      this.pasts[cause]!.forEach((word, at) => (past[at]! |= word));
+      this.#pasts[cause]!.forEach((word, at) => (past[at]! |= word));
       past[cause >> 5]! |= 1 << (cause & 31);
     }
     return past;

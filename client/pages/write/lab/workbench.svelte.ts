@@ -73,31 +73,31 @@ export class LabWorkbench {
   isSaved = $state(true);
   /** A warning if the stored code has another format. Null otherwise, and after the next save. */
   storageProblem = $state<string | null>(null);
-  private builtInFiles: ReadonlyMap<string, string> = new Map();
+  #builtInFiles: ReadonlyMap<string, string> = new Map();
   /** Two simulated classes run in parallel, because every device has at least two cores. */
-  private readonly sandboxes = [new Sandbox(), new Sandbox()];
-  private lastTrialNumber = 0;
+  readonly #sandboxes = [new Sandbox(), new Sandbox()];
+  #lastTrialNumber = 0;
   /**
    * The round that the view ‘What if?’ replays with changed messages: the last trial's counterexample. Null for the
    * smallest class that the lab can have.
    */
   readonly whatIfRound = $derived<SimulatedRound | null>(this.trial?.shortest?.round ?? null);
   /** ‘What if?’ has a sandbox of its own, so that it also works while a trial runs. */
-  private whatIfSandbox: Sandbox | null = null;
+  #whatIfSandbox: Sandbox | null = null;
 
   constructor(lab: string) {
     this.lab = lab;
   }
 
   async load(): Promise<void> {
-    this.builtInFiles = await sourcesOf(this.lab);
+    this.#builtInFiles = await sourcesOf(this.lab);
     const storedCode = loadOwnCode(this.lab);
     const usableCode = storedCode?.format === LAB_CODE_FORMAT ? storedCode : null;
     if (storedCode && !usableCode) {
       this.replacedCode = storedCode.changed;
       this.storageProblem = OTHER_FORMAT_TEXT;
     }
-    this.code = { ...Object.fromEntries(this.builtInFiles), ...usableCode?.changed };
+    this.code = { ...Object.fromEntries(this.#builtInFiles), ...usableCode?.changed };
     this.startedWithBug = usableCode?.hadBug ?? false;
     this.isUsedInClass = usableCode?.isUsed ?? false;
   }
@@ -105,10 +105,10 @@ export class LabWorkbench {
   /** The page of the student's node reads this choice from the browser's storage. */
   setUsedInClass(isUsed: boolean): void {
     this.isUsedInClass = isUsed;
-    this.save();
+    this.#save();
   }
 
-  private save(): void {
+  #save(): void {
     const { changedFiles, startedWithBug, isUsedInClass } = this;
     this.isSaved = saveOwnCode(this.lab, { changed: changedFiles, hadBug: startedWithBug, isUsed: isUsedInClass });
     this.storageProblem = null;
@@ -119,34 +119,36 @@ export class LabWorkbench {
   }
 
   get changedFiles(): ProtocolCode {
-    return Object.fromEntries(Object.entries(this.code).filter(([file, text]) => this.builtInFiles.get(file) !== text));
+    return Object.fromEntries(
+      Object.entries(this.code).filter(([file, text]) => this.#builtInFiles.get(file) !== text),
+    );
   }
 
   setFile(file: string, text: string): void {
     if (this.code[file] === text) return;
     this.code = { ...this.code, [file]: text };
     this.replacedCode = null;
-    this.save();
+    this.#save();
   }
 
   async startFrom(starter: StarterKind): Promise<void> {
     const previousFiles = this.changedFiles;
     this.startedWithBug = starter === 'bug';
-    this.replaceCode(await starterCodeOf(this.lab, Object.fromEntries(this.builtInFiles), starter));
+    this.#replaceCode(await starterCodeOf(this.lab, Object.fromEntries(this.#builtInFiles), starter));
     this.replacedCode = Object.keys(previousFiles).length > 0 ? previousFiles : null;
   }
 
   restoreReplacedCode(): void {
     this.startedWithBug = false;
-    this.replaceCode({ ...Object.fromEntries(this.builtInFiles), ...this.replacedCode });
+    this.#replaceCode({ ...Object.fromEntries(this.#builtInFiles), ...this.replacedCode });
   }
 
-  private replaceCode(code: ProtocolCode): void {
+  #replaceCode(code: ProtocolCode): void {
     this.code = code;
     this.trial = null;
     this.replacedCode = null;
     this.isUsedInClass &&= Object.keys(this.changedFiles).length > 0;
-    this.save();
+    this.#save();
   }
 
   /**
@@ -155,16 +157,16 @@ export class LabWorkbench {
    */
   async try(runs?: number, firstRun = 0): Promise<Trial> {
     const totalRuns = runs ?? RANDOM_RUNS;
-    for (const sandbox of this.sandboxes) sandbox.stop();
-    const trialNumber = (this.lastTrialNumber += 1);
-    const partialTrials = this.sandboxes.map(() => EMPTY_TRIAL);
+    for (const sandbox of this.#sandboxes) sandbox.stop();
+    const trialNumber = (this.#lastTrialNumber += 1);
+    const partialTrials = this.#sandboxes.map(() => EMPTY_TRIAL);
     const { lab, code } = this;
-    const builtInCode = Object.fromEntries(this.builtInFiles);
+    const builtInCode = Object.fromEntries(this.#builtInFiles);
     const runsPerSandbox = Math.ceil(totalRuns / partialTrials.length);
     const play = async (sandbox: Sandbox, i: number) => {
       const updateTrial = (fields: Partial<Trial>) => {
         partialTrials[i] = { ...partialTrials[i]!, ...fields };
-        if (trialNumber === this.lastTrialNumber) this.trial = mergeTrials(partialTrials);
+        if (trialNumber === this.#lastTrialNumber) this.trial = mergeTrials(partialTrials);
       };
       const runOffset = i * runsPerSandbox;
       const runCount = Math.max(0, Math.min(runsPerSandbox, totalRuns - runOffset));
@@ -180,7 +182,7 @@ export class LabWorkbench {
         return isOver;
       });
     };
-    await Promise.all(this.sandboxes.map(play));
+    await Promise.all(this.#sandboxes.map(play));
     return mergeTrials(partialTrials);
   }
 
@@ -193,7 +195,7 @@ export class LabWorkbench {
     baselineChanges: readonly MessageAction[] | null,
   ): Promise<WhatIfResult | null> {
     const { lab, code, whatIfRound } = this;
-    const builtInCode = Object.fromEntries(this.builtInFiles);
+    const builtInCode = Object.fromEntries(this.#builtInFiles);
     const request = {
       kind: 'what if',
       lab,
@@ -203,12 +205,12 @@ export class LabWorkbench {
       changes,
       baselineChanges,
     } satisfies WhatIfLabRequest;
-    return (this.whatIfSandbox ??= new Sandbox()).ask(request, whatIfSchema);
+    return (this.#whatIfSandbox ??= new Sandbox()).ask(request, whatIfSchema);
   }
 
   removeSandboxes(): void {
-    this.whatIfSandbox?.remove();
-    for (const sandbox of this.sandboxes) sandbox.remove();
+    this.#whatIfSandbox?.remove();
+    for (const sandbox of this.#sandboxes) sandbox.remove();
   }
 }
 

@@ -31,7 +31,7 @@ export class RaftWorkbench extends ProjectWorkbench {
   steps = $state.raw(UNTRIED_STEPS);
   /** The step that failed, counted from 1. `finding` has the broken rule, and the run that breaks it. */
   failure = $state.raw<{ readonly step: number; readonly finding: RaftFinding } | null>(null);
-  private whatIfSandbox: Sandbox | null = null;
+  #whatIfSandbox: Sandbox | null = null;
 
   constructor() {
     super({ name: RAFT_PROJECT, file: RAFT_FILE, starter, stepCount: RAFT_STEPS.length });
@@ -54,10 +54,10 @@ export class RaftWorkbench extends ProjectWorkbench {
     const lastFailure = failure && { step: failure.step, seed: failure.finding.seed };
     [this.steps, this.failure] = [UNTRIED_STEPS, null];
     const request = { kind: 'try raft', code, runs: RUNS_PER_STEP, lastFailure } satisfies TryRaftRequest;
-    await this.run(request, raftReportSchema, this.applyReport.bind(this));
+    await this.run(request, raftReportSchema, this.#applyReport.bind(this));
   }
 
-  private applyReport(report: Extract<RaftReport, { step: number }>): void {
+  #applyReport(report: Extract<RaftReport, { step: number }>): void {
     const { step } = report;
     const updateStep = (fields: Partial<StepState>) =>
       (this.steps = this.steps.map((state, i) => (i === step - 1 ? { ...state, ...fields } : state)));
@@ -76,11 +76,11 @@ export class RaftWorkbench extends ProjectWorkbench {
     if (failure === null) return null;
     const { step, finding } = failure;
     const request = { kind: 'what if raft', code, step, seed: finding.seed, changes } satisfies WhatIfRaftRequest;
-    return (this.whatIfSandbox ??= new Sandbox()).ask(request, whatIfSchema);
+    return (this.#whatIfSandbox ??= new Sandbox()).ask(request, whatIfSchema);
   };
 
   override removeSandboxes(): void {
     super.removeSandboxes();
-    this.whatIfSandbox?.remove();
+    this.#whatIfSandbox?.remove();
   }
 }

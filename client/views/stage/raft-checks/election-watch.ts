@@ -31,73 +31,73 @@ export interface ElectionFinding extends RaftViolation {
  * It keeps each violation with its evidence. Events that it has missed never cause a false alarm.
  */
 export class ElectionWatch {
-  private readonly traceIndex: TraceIndex;
-  private readonly invariants = new RaftInvariants(MAX_WATCHED_STATEMENTS);
-  private readonly findings: ElectionFinding[] = [];
+  readonly #traceIndex: TraceIndex;
+  readonly #invariants = new RaftInvariants(MAX_WATCHED_STATEMENTS);
+  readonly #findings: ElectionFinding[] = [];
   /** Each node's role over time. It's kept here because the trace evicts old events, and a node may lead for hours. */
-  private readonly roleEventsByNode = new Map<NodeId, ValueOverTime<TraceEvent>>();
-  private unsubscribe: () => void = () => {};
+  readonly #roleEventsByNode = new Map<NodeId, ValueOverTime<TraceEvent>>();
+  #unsubscribe: () => void = () => {};
   /** The 'gave up' annotations, which say where and why a Raft that a student wrote has failed. */
-  private readonly failures: Annotation[] = [];
-  private uncheckedEvents: Annotation[] = [];
+  readonly #failures: Annotation[] = [];
+  #uncheckedEvents: Annotation[] = [];
 
   constructor(traceIndex: TraceIndex) {
-    this.traceIndex = traceIndex;
+    this.#traceIndex = traceIndex;
   }
 
   /** Checks past events in slices, so that the page stays responsive after a long lesson, and follows new ones. */
   start(): void {
-    for (const [, eventsOfNode] of this.traceIndex.rows())
-      this.uncheckedEvents.push(...eventsOfNode.filter(isElectionAnnotation));
-    this.unsubscribe = this.traceIndex.follow((event) => {
+    for (const [, eventsOfNode] of this.#traceIndex.rows())
+      this.#uncheckedEvents.push(...eventsOfNode.filter(isElectionAnnotation));
+    this.#unsubscribe = this.#traceIndex.follow((event) => {
       if (!isElectionAnnotation(event)) return;
-      this.uncheckedEvents.push(event);
+      this.#uncheckedEvents.push(event);
       // If other events are waiting, a timer is already set for the next slice.
-      if (this.uncheckedEvents.length === 1) this.checkSlice();
+      if (this.#uncheckedEvents.length === 1) this.#checkSlice();
     });
-    this.checkSlice();
+    this.#checkSlice();
   }
 
   stop(): void {
-    this.unsubscribe();
-    this.uncheckedEvents = [];
+    this.#unsubscribe();
+    this.#uncheckedEvents = [];
   }
 
-  private checkSlice(): void {
-    for (const event of this.uncheckedEvents.slice(0, EVENTS_PER_SLICE)) this.check(event);
-    this.uncheckedEvents = this.uncheckedEvents.slice(EVENTS_PER_SLICE);
-    if (this.uncheckedEvents.length > 0) setTimeout(() => this.checkSlice());
+  #checkSlice(): void {
+    for (const event of this.#uncheckedEvents.slice(0, EVENTS_PER_SLICE)) this.#check(event);
+    this.#uncheckedEvents = this.#uncheckedEvents.slice(EVENTS_PER_SLICE);
+    if (this.#uncheckedEvents.length > 0) setTimeout(() => this.#checkSlice());
   }
 
   /** The violations that were evident by this time, the newest first. */
   findingsAt(time: Milliseconds): ElectionFinding[] {
-    return this.findings.filter(({ since }) => since <= time).sort((a, b) => b.since - a.since);
+    return this.#findings.filter(({ since }) => since <= time).sort((a, b) => b.since - a.since);
   }
 
   failuresAt(time: Milliseconds): Annotation[] {
-    return this.failures.filter(({ at }) => at <= time).sort((a, b) => b.at - a.at);
+    return this.#failures.filter(({ at }) => at <= time).sort((a, b) => b.at - a.at);
   }
 
   roleEventAt(node: NodeId, time: Milliseconds): TraceEvent | undefined {
-    return this.roleEventsByNode.get(node)?.at(time);
+    return this.#roleEventsByNode.get(node)?.at(time);
   }
 
-  private check(event: Annotation): void {
-    if (event.kind === 'gave up' && this.failures.length < MAX_FINDINGS) this.failures.push(event);
-    if (parseRaftAnnotation(event)?.kind === 'role') this.recordRole(event);
-    for (const violation of this.invariants.add(event)) {
-      if (this.findings.length >= MAX_FINDINGS) return;
-      this.findings.push({ ...violation, since: Math.max(...violation.events.map(({ at }) => at)) });
+  #check(event: Annotation): void {
+    if (event.kind === 'gave up' && this.#failures.length < MAX_FINDINGS) this.#failures.push(event);
+    if (parseRaftAnnotation(event)?.kind === 'role') this.#recordRole(event);
+    for (const violation of this.#invariants.add(event)) {
+      if (this.#findings.length >= MAX_FINDINGS) return;
+      this.#findings.push({ ...violation, since: Math.max(...violation.events.map(({ at }) => at)) });
     }
   }
 
-  private recordRole(event: Annotation): void {
+  #recordRole(event: Annotation): void {
     // The number of nodes is limited, because a trace is untrusted.
-    const existing = this.roleEventsByNode.get(event.node);
-    if (existing === undefined && this.roleEventsByNode.size >= MAX_TRACKED_NODES) return;
+    const existing = this.#roleEventsByNode.get(event.node);
+    if (existing === undefined && this.#roleEventsByNode.size >= MAX_TRACKED_NODES) return;
     const roleEvents = existing ?? new ValueOverTime<TraceEvent>();
     // The tick, the node's own entry in its vector clock, orders events that have the same time.
     roleEvents.set(event.at, tickOf(event), event);
-    this.roleEventsByNode.set(event.node, roleEvents);
+    this.#roleEventsByNode.set(event.node, roleEvents);
   }
 }

@@ -15,7 +15,7 @@ export abstract class LearningDetector {
   protected readonly intervalMs: Milliseconds;
   /** The latest gaps between heartbeats, oldest first. */
   protected readonly gapsMs: Milliseconds[] = [];
-  private lastBeatAt: Milliseconds | null = null;
+  #lastBeatAt: Milliseconds | null = null;
 
   /** @param intervalMs how much time the other node leaves between heartbeats */
   constructor(intervalMs: Milliseconds) {
@@ -26,15 +26,15 @@ export abstract class LearningDetector {
   abstract isTooLong(silenceMs: Milliseconds): boolean;
 
   beat(now: Milliseconds): void {
-    const gapMs = now - (this.lastBeatAt ?? now);
+    const gapMs = now - (this.#lastBeatAt ?? now);
     // Don't learn from an outage. If it counted as normal, the next one would go unnoticed.
-    if (this.lastBeatAt !== null && !this.isOutage(gapMs)) this.gapsMs.push(gapMs);
+    if (this.#lastBeatAt !== null && !this.isOutage(gapMs)) this.gapsMs.push(gapMs);
     if (this.gapsMs.length > MAX_GAPS) this.gapsMs.shift();
-    this.lastBeatAt = now;
+    this.#lastBeatAt = now;
   }
 
   suspects(now: Milliseconds): boolean {
-    return this.lastBeatAt !== null && this.isTooLong(now - this.lastBeatAt);
+    return this.#lastBeatAt !== null && this.isTooLong(now - this.#lastBeatAt);
   }
 
   protected isOutage(gapMs: Milliseconds): boolean {

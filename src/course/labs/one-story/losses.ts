@@ -22,29 +22,29 @@ export interface UnitCost {
  */
 export class LossCounter {
   // One replay for each unit. An `AlignedReplay` also shifts the edits' positions to allow for lost letters.
-  private readonly text = new AlignedReplay((context) => new LastWriteWins('lww', context));
-  private readonly paragraph = new AlignedReplay((context) => new LastWriteWinsByParagraph(context));
-  private readonly letter = new Replay(() => new CrdtEngine());
+  readonly #text = new AlignedReplay((context) => new LastWriteWins('lww', context));
+  readonly #paragraph = new AlignedReplay((context) => new LastWriteWinsByParagraph(context));
+  readonly #letter = new Replay(() => new CrdtEngine());
   /** The total size of all writes, by unit. For `letter`, the CRDT's replay counts the bytes itself. */
-  private readonly bytes = { text: 0, paragraph: 0 };
+  readonly #bytes = { text: 0, paragraph: 0 };
 
   get editCount(): number {
-    return this.letter.length;
+    return this.#letter.length;
   }
 
   /** Edits must come in causal order. */
   add(edit: Edit): void {
-    this.letter.add(edit);
-    this.text.add(edit);
-    const { action } = this.paragraph.add(edit);
+    this.#letter.add(edit);
+    this.#text.add(edit);
+    const { action } = this.#paragraph.add(edit);
     // The text as the edit's author saw it, with this edit applied.
     const textIn = (replay: Replay) => replay.boardOf(edit).read(fieldIdOf(action), 'text').contents.join('');
-    const wholeText = textIn(this.paragraph);
+    const wholeText = textIn(this.#paragraph);
     const paragraphIndex = wholeText.slice(0, 'position' in action ? action.position : 0).split('\n').length - 1;
     // If the last write wins, a write carries its whole value, its author and its timestamp.
     const { author, number, wallClockMs } = edit;
-    this.bytes.text += encodedBytes([author, number, wallClockMs, action.key, textIn(this.text)]);
-    this.bytes.paragraph += encodedBytes([
+    this.#bytes.text += encodedBytes([author, number, wallClockMs, action.key, textIn(this.#text)]);
+    this.#bytes.paragraph += encodedBytes([
       author,
       number,
       wallClockMs,
@@ -56,8 +56,8 @@ export class LossCounter {
 
   read(): Record<WriteUnit, UnitCost> {
     const costOf = (unit: WriteUnit): UnitCost => {
-      const merged = this[unit].read();
-      const bytes = unit === 'letter' ? merged.sentBytes : this.bytes[unit];
+      const merged = { text: this.#text, paragraph: this.#paragraph, letter: this.#letter }[unit].read();
+      const bytes = unit === 'letter' ? merged.sentBytes : this.#bytes[unit];
       return {
         lostLetterCount: countLostLetters(merged),
         meanWriteBytes: Math.round(bytes / Math.max(1, this.editCount)),

@@ -93,25 +93,25 @@ const AFTER_FAULT_MS: Milliseconds = 14_000;
 /** Common to all three elections: a node has a leader or none, and waits for one thing at a time. */
 export class ElectionMember {
   leader: NodeId | null = null;
-  private readonly host: LabHost<LabTypes>;
-  private cancelTimer: Cancel = () => {};
-  private cancelCall: Cancel = () => {};
-  private onTimeout = () => {};
-  private hasHadLeader: boolean;
-  private readonly ledTerms: number[] = [];
-  private reportedVote: { readonly term: number; readonly votedFor: NodeId | null };
+  readonly #host: LabHost<LabTypes>;
+  #cancelTimer: Cancel = () => {};
+  #cancelCall: Cancel = () => {};
+  #onTimeout = () => {};
+  #hasHadLeader: boolean;
+  readonly #ledTerms: number[] = [];
+  #reportedVote: { readonly term: number; readonly votedFor: NodeId | null };
 
   constructor(host: LabHost<LabTypes>) {
     const { firstLeader, hasReportedAfterFault, term = 0, votedFor = null } = host.persisted;
-    this.host = host;
-    this.reportedVote = { term, votedFor };
-    this.hasHadLeader = firstLeader !== undefined;
-    if (firstLeader !== undefined && !hasReportedAfterFault) this.reportAroundFault(firstLeader);
-    if (host.persisted.patience === undefined) this.askForPatience();
+    this.#host = host;
+    this.#reportedVote = { term, votedFor };
+    this.#hasHadLeader = firstLeader !== undefined;
+    if (firstLeader !== undefined && !hasReportedAfterFault) this.#reportAroundFault(firstLeader);
+    if (host.persisted.patience === undefined) this.#askForPatience();
   }
 
   get leads(): boolean {
-    return this.leader === this.host.self;
+    return this.leader === this.#host.self;
   }
 
   /**
@@ -120,34 +120,34 @@ export class ElectionMember {
    * @param cancelCall cancels the request that the node is waiting on; the next `follow` calls it
    */
   follow(leader: NodeId | null, timeoutMs: Milliseconds, onTimeout: () => void, cancelCall: Cancel = () => {}): void {
-    this.cancelCall();
-    this.cancelCall = cancelCall;
-    this.onTimeout = onTimeout;
+    this.#cancelCall();
+    this.#cancelCall = cancelCall;
+    this.#onTimeout = onTimeout;
     this.restartTimer(timeoutMs);
-    if (leader !== this.leader) this.setLeader(leader);
+    if (leader !== this.leader) this.#setLeader(leader);
     this.reportVote();
   }
 
   restartTimer(timeoutMs: Milliseconds): void {
-    this.cancelTimer();
-    this.cancelTimer = this.host.after(timeoutMs, this.onTimeout);
+    this.#cancelTimer();
+    this.#cancelTimer = this.#host.after(timeoutMs, this.#onTimeout);
   }
 
   /** The timer runs on. */
   forgetLeader(): void {
-    if (this.leader !== null) this.setLeader(null);
+    if (this.leader !== null) this.#setLeader(null);
   }
 
   /** Shows Raft's term and this node's vote on the projector, if either has changed. */
   reportVote(): void {
-    const { term = 0, votedFor = null } = this.host.persisted;
-    if (term === this.reportedVote.term && votedFor === this.reportedVote.votedFor) return;
-    this.reportedVote = { term, votedFor };
-    this.host.report({ term, votedFor });
+    const { term = 0, votedFor = null } = this.#host.persisted;
+    if (term === this.#reportedVote.term && votedFor === this.#reportedVote.votedFor) return;
+    this.#reportedVote = { term, votedFor };
+    this.#host.report({ term, votedFor });
   }
 
-  private askForPatience(): void {
-    const { host } = this;
+  #askForPatience(): void {
+    const host = this.#host;
     const onChoice = (patience: Patience) => {
       host.persist({ patience });
       host.report({ patience });
@@ -158,27 +158,27 @@ export class ElectionMember {
     });
   }
 
-  private setLeader(leader: NodeId | null): void {
-    const { host } = this;
+  #setLeader(leader: NodeId | null): void {
+    const host = this.#host;
     this.leader = leader;
     host.report({ leader, leads: this.leads });
     if (this.leads) host.report({ hasLed: true });
     const { term } = host.persisted;
     if (this.leads && term !== undefined) {
-      this.ledTerms.push(term);
-      host.report({ ledTerms: this.ledTerms.slice(-MAX_REPORTED_TERMS) });
+      this.#ledTerms.push(term);
+      host.report({ ledTerms: this.#ledTerms.slice(-MAX_REPORTED_TERMS) });
     }
-    if (leader === null || this.hasHadLeader) return;
-    this.hasHadLeader = true;
-    host.after(BEFORE_FAULT_MS, () => this.reportAroundFault(this.leader ?? leader));
+    if (leader === null || this.#hasHadLeader) return;
+    this.#hasHadLeader = true;
+    host.after(BEFORE_FAULT_MS, () => this.#reportAroundFault(this.leader ?? leader));
   }
 
   /**
    * Reports the first leader now. The lab causes its fault once all nodes have done so. Long after that, this reports
    * the node's leader again.
    */
-  private reportAroundFault(firstLeader: NodeId): void {
-    const { host } = this;
+  #reportAroundFault(firstLeader: NodeId): void {
+    const host = this.#host;
     host.persist({ firstLeader });
     host.report({ firstLeader });
     host.after(AFTER_FAULT_MS, () => {

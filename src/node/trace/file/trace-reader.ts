@@ -53,43 +53,43 @@ class InvalidLine extends Error {}
 
 /** Reads a file in pieces of any size, and stops at the first error. */
 export class TraceFileReader {
-  private head: TraceFileHead | null = null;
-  private hasEnded = false;
-  private lineCount = 0;
-  private eventCount = 0;
-  private summaryCount = 0;
-  private partialLine = '';
-  private failure: TraceFileError | null = null;
+  #head: TraceFileHead | null = null;
+  #hasEnded = false;
+  #lineCount = 0;
+  #eventCount = 0;
+  #summaryCount = 0;
+  #partialLine = '';
+  #failure: TraceFileError | null = null;
 
   /** Reads the next piece of the file, and returns the entries of the lines that it completes. */
   push(text: string): TraceFilePortion {
-    const lines = (this.partialLine + text).split('\n');
-    this.partialLine = lines.pop()!;
-    return this.readLines(lines, this.partialLine);
+    const lines = (this.#partialLine + text).split('\n');
+    this.#partialLine = lines.pop()!;
+    return this.#readLines(lines, this.#partialLine);
   }
 
   /** Call this after the last piece. */
   end(): TraceFile {
-    const last = this.readLines(this.partialLine === '' ? [] : [this.partialLine], '');
+    const last = this.#readLines(this.#partialLine === '' ? [] : [this.#partialLine], '');
     if (!last.ok) return last;
-    if (this.hasEnded) return { ...last, head: this.head! };
-    return this.refuse(
-      this.lineCount === 0
+    if (this.#hasEnded) return { ...last, head: this.#head! };
+    return this.#refuse(
+      this.#lineCount === 0
         ? 'The file is empty.'
-        : `The file ends after line ${this.lineCount}, without the line that closes it: the rest was cut off.`,
+        : `The file ends after line ${this.#lineCount}, without the line that closes it: the rest was cut off.`,
     );
   }
 
-  private readLines(lines: readonly string[], partialLine: string): TraceFilePortion {
-    if (this.failure !== null) return this.failure;
+  #readLines(lines: readonly string[], partialLine: string): TraceFilePortion {
+    if (this.#failure !== null) return this.#failure;
     const events: TraceEvent[] = [];
     const summaries: NodeSummary[] = [];
     const activities: ActivityAt[] = [];
     const boardTexts: string[] = [];
     try {
       for (const line of lines) {
-        this.lineCount += 1;
-        const entry = this.readEntry(line);
+        this.#lineCount += 1;
+        const entry = this.#readEntry(line);
         if (entry === null) continue;
         if (typeof entry === 'string') boardTexts.push(entry);
         else if ('summary' in entry) summaries.push(entry);
@@ -97,42 +97,42 @@ export class TraceFileReader {
         else events.push(entry);
       }
       if (partialLine.length > MAX_LINE_CHARACTERS) {
-        this.lineCount += 1;
+        this.#lineCount += 1;
         throw new InvalidLine(TOO_LONG_TEXT);
       }
       return { ok: true, events, summaries, activities, boardTexts };
     } catch (error) {
       if (!(error instanceof InvalidLine)) throw error;
-      return this.refuse(`Line ${this.lineCount} ${error.message}`);
+      return this.#refuse(`Line ${this.#lineCount} ${error.message}`);
     }
   }
 
-  private refuse(problem: string): TraceFileError {
-    this.failure = { ok: false, line: Math.max(1, this.lineCount), problem };
-    return this.failure;
+  #refuse(problem: string): TraceFileError {
+    this.#failure = { ok: false, line: Math.max(1, this.#lineCount), problem };
+    return this.#failure;
   }
 
-  private readEntry(line: string): TraceEvent | NodeSummary | ActivityAt | string | null {
+  #readEntry(line: string): TraceEvent | NodeSummary | ActivityAt | string | null {
     if (line.length > MAX_LINE_CHARACTERS) throw new InvalidLine(TOO_LONG_TEXT);
-    if (this.hasEnded) throw new InvalidLine('comes after the line that closes the file.');
-    if (this.head === null) {
-      this.head = readHead(line);
+    if (this.#hasEnded) throw new InvalidLine('comes after the line that closes the file.');
+    if (this.#head === null) {
+      this.#head = readHead(line);
       return null;
     }
     const value = parseOrThrow(line);
     if (isEnd(value)) {
-      this.checkEnd(value);
+      this.#checkEnd(value);
       return null;
     }
     if (isRecord(value) && 'summary' in value) {
-      this.summaryCount += 1;
+      this.#summaryCount += 1;
       return readSummary(value);
     }
     // In a file, the key of an activity's line is `lesson`.
     if (isRecord(value) && 'lesson' in value) return readActivity(value);
     if (isRecord(value) && 'board' in value) return readBoardText(value);
-    this.eventCount += 1;
-    if (this.eventCount > MAX_FILE_EVENTS) {
+    this.#eventCount += 1;
+    if (this.#eventCount > MAX_FILE_EVENTS) {
       throw new InvalidLine(`is one more than the ${MAX_FILE_EVENTS} events that a file may have.`);
     }
     const checked = v.safeParse(eventSchema, value, FIRST_ISSUE_ONLY);
@@ -141,16 +141,16 @@ export class TraceFileReader {
     return value as TraceEvent;
   }
 
-  private checkEnd({ events, summaries }: v.InferOutput<typeof endSchema>): void {
-    if (events !== this.eventCount) {
-      throw new InvalidLine(`says that there are ${events} events, and there are ${this.eventCount}.`);
+  #checkEnd({ events, summaries }: v.InferOutput<typeof endSchema>): void {
+    if (events !== this.#eventCount) {
+      throw new InvalidLine(`says that there are ${events} events, and there are ${this.#eventCount}.`);
     }
-    if (summaries !== this.summaryCount) {
+    if (summaries !== this.#summaryCount) {
       throw new InvalidLine(
-        `says that nodes told ${summaries} times of them, and they did ${this.summaryCount} times.`,
+        `says that nodes told ${summaries} times of them, and they did ${this.#summaryCount} times.`,
       );
     }
-    this.hasEnded = true;
+    this.#hasEnded = true;
   }
 }
 

@@ -69,160 +69,160 @@ const escapedTextName = escaperOf(/\//);
  */
 export class AutomergeEngine extends MergeEngine {
   readonly name = 'automerge';
-  private readonly automerge: AutomergeLibrary;
-  private readonly actor: string;
+  readonly #automerge: AutomergeLibrary;
+  readonly #actor: string;
   /** Null until `doc` is first used. */
-  private currentDoc: Automerge.Doc<BoardDocument> | null = null;
+  #currentDoc: Automerge.Doc<BoardDocument> | null = null;
   /** All accepted changes, from which a corrupted document is rebuilt. */
-  private readonly changes: Uint8Array[] = [];
+  readonly #changes: Uint8Array[] = [];
   /** The edits that wrote values and items of sets, by Automerge's operation id. */
-  private readonly editsByOperation = new Map<string, EditId>();
+  readonly #editsByOperation = new Map<string, EditId>();
   /** The edit that made each change, by the change's hash. Null for a change that creates a field's object. */
-  private readonly editByHash = new Map<string, EditId | null>();
+  readonly #editByHash = new Map<string, EditId | null>();
   /**
    * Edits of texts that the document doesn't have yet, or null outside `inTransaction`. Automerge reads a whole text
    * whenever it receives changes, however few, so it's given all edits of one message at once.
    */
-  private deferredEdits: ReceivedEdit[] | null = null;
+  #deferredEdits: ReceivedEdit[] | null = null;
   /** The atoms of texts, lists and counters, by the field's name in the document. */
-  private readonly atoms = new Map<string, Atom[]>();
+  readonly #atoms = new Map<string, Atom[]>();
   /** The document's texts have a placeholder for each half of an emoji. This puts the real ones back. */
-  private readonly placeholders = new SurrogatePlaceholders();
+  readonly #placeholders = new SurrogatePlaceholders();
   /** The fields in which each replica has written. */
-  private readonly fieldsByAuthor = new Map<ReplicaKey, Set<string>>();
+  readonly #fieldsByAuthor = new Map<ReplicaKey, Set<string>>();
   /** What the latest edit did to the atoms of its text or list. */
-  private latestDifference: FieldDifference = { removed: [], added: [] };
+  #latestDifference: FieldDifference = { removed: [], added: [] };
 
   constructor({ self }: Pick<EngineContext, 'self'>, automerge: AutomergeLibrary) {
     super();
-    this.automerge = automerge;
-    this.actor = actorIdOf(replicaKeyOf(self));
+    this.#automerge = automerge;
+    this.#actor = actorIdOf(replicaKeyOf(self));
   }
 
   /**
    * The document is created at its first use, because a broken library can throw here too, and the wrapper that catches
    * an engine's errors (`GuardedEngine`) doesn't cover its constructor.
    */
-  private get doc(): Automerge.Doc<BoardDocument> {
-    return (this.currentDoc ??= this.automerge.init({ actor: this.actor }));
+  get #doc(): Automerge.Doc<BoardDocument> {
+    return (this.#currentDoc ??= this.#automerge.init({ actor: this.#actor }));
   }
 
   override savedBytes(): number {
-    return this.automerge.save(this.doc).length;
+    return this.#automerge.save(this.#doc).length;
   }
 
   override dispose(): void {
-    if (this.currentDoc) this.automerge.free(this.currentDoc);
+    if (this.#currentDoc) this.#automerge.free(this.#currentDoc);
   }
 
   override inTransaction<Result>(receive: () => Result): Result {
-    this.deferredEdits = [];
+    this.#deferredEdits = [];
     try {
       return receive();
     } finally {
-      this.flush();
-      this.deferredEdits = null;
+      this.#flush();
+      this.#deferredEdits = null;
     }
   }
 
   override read(field: string, kind: FieldKind): FieldContent {
-    this.flush();
+    this.#flush();
     const name = escapedName(field, kind);
-    const stored = this.doc[name];
+    const stored = this.#doc[name];
     if (stored === undefined) return EMPTY_CONTENT;
-    if (kind === 'value') return this.valuesAt(ROOT, name);
+    if (kind === 'value') return this.#valuesAt(ROOT, name);
     if (kind === 'set') {
       const items = Object.keys(stored as object).sort();
       return {
         // Each key begins with the prefix that `itemKey` has added.
         contents: items.map((item) => unescaped(item.slice(1))),
-        atoms: items.flatMap((item) => this.valuesAt(objectIdOf(name), item).atoms),
+        atoms: items.flatMap((item) => this.#valuesAt(objectIdOf(name), item).atoms),
       };
     }
-    const atoms = [...this.atomsOf(name)];
-    if (kind === 'text') return { contents: [this.placeholders.restored(stored as string, () => atoms)], atoms };
+    const atoms = [...this.#atomsOf(name)];
+    if (kind === 'text') return { contents: [this.#placeholders.restored(stored as string, () => atoms)], atoms };
     const contents = kind === 'list' ? (stored as unknown[]).map((item) => unescaped(String(item))) : [stored];
     return { contents, atoms };
   }
 
   override textLength(field: string): number {
-    this.flush();
-    return (this.doc[escapedTextName(field)] as string | undefined)?.length ?? 0;
+    this.#flush();
+    return (this.#doc[escapedTextName(field)] as string | undefined)?.length ?? 0;
   }
 
   /** Applies a local edit, and also returns the atoms that it removed and added. */
   override applyWithDifference(edit: Edit): EditOutcome {
     if (fieldKindOf(edit.action) !== 'text') return super.applyWithDifference(edit);
     const operation = this.apply(edit);
-    return { operation, ...(operation === null ? { removed: [], added: [] } : this.latestDifference) };
+    return { operation, ...(operation === null ? { removed: [], added: [] } : this.#latestDifference) };
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    const { automerge } = this;
-    this.flush();
+    const automerge = this.#automerge;
+    this.#flush();
     const action = clampToField(edit.action, this);
-    if (action === null || !this.admitField(edit)) return null;
-    this.createFieldObject(action);
+    if (action === null || !this.#admitField(edit)) return null;
+    this.#createFieldObject(action);
     // Automerge only stores whole seconds, and nothing depends on them.
-    const options = { time: Math.floor(edit.wallClockMs / 1_000), patchCallback: this.trackAtoms(edit) };
-    this.currentDoc = automerge.change(
-      this.doc,
+    const options = { time: Math.floor(edit.wallClockMs / 1_000), patchCallback: this.#trackAtoms(edit) };
+    this.#currentDoc = automerge.change(
+      this.#doc,
       options,
       (draft) => void applyAction(automerge, draft, escapeForLibrary(action)),
     );
-    const change = automerge.getLastLocalChange(this.doc)!;
-    this.changes.push(change);
+    const change = automerge.getLastLocalChange(this.#doc)!;
+    this.#changes.push(change);
     // A local change depends on all earlier ones, so it's the only head.
-    this.recordAuthorship(edit, automerge.getHeads(this.doc)[0]!, () => automerge.decodeChange(change));
+    this.#recordAuthorship(edit, automerge.getHeads(this.#doc)[0]!, () => automerge.decodeChange(change));
     return change;
   }
 
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
-    if (!this.admitField(edit)) return false;
-    const change = readChange(this.automerge, edit.action, operation);
+    if (!this.#admitField(edit)) return false;
+    const change = readChange(this.#automerge, edit.action, operation);
     // No change that creates a field's object is ever sent, so each replica makes it itself.
-    this.createFieldObject(edit.action);
-    if (change === null || !this.isApplicable(edit, change)) return false;
+    this.#createFieldObject(edit.action);
+    if (change === null || !this.#isApplicable(edit, change)) return false;
     const received = { edit, operation, change };
     // A field's first edit is applied at once, because its success decides whether the field is on the board.
     if (
-      this.deferredEdits &&
+      this.#deferredEdits &&
       fieldKindOf(edit.action) === 'text' &&
-      this.atomsOf(documentKeyOf(edit.action)).length > 0
+      this.#atomsOf(documentKeyOf(edit.action)).length > 0
     ) {
-      this.deferredEdits.push(received);
-      this.recordAuthorship(edit, change.hash, () => change);
+      this.#deferredEdits.push(received);
+      this.#recordAuthorship(edit, change.hash, () => change);
       return true;
     }
-    this.flush();
-    return this.applyReceived(received);
+    this.#flush();
+    return this.#applyReceived(received);
   }
 
   /** Adds the edit's field to those that its author has written in. False if the author has too many already. */
-  private admitField({ author, action }: Edit): boolean {
-    const fields = this.fieldsByAuthor.get(replicaKeyOf(author)) ?? new Set<string>();
-    this.fieldsByAuthor.set(replicaKeyOf(author), fields);
+  #admitField({ author, action }: Edit): boolean {
+    const fields = this.#fieldsByAuthor.get(replicaKeyOf(author)) ?? new Set<string>();
+    this.#fieldsByAuthor.set(replicaKeyOf(author), fields);
     if (fields.size < MAX_FIELDS_PER_REPLICA) fields.add(fieldIdOf(action));
     return fields.has(fieldIdOf(action));
   }
 
   /** Gives the document the edits of texts that have been put off. */
-  private flush(): void {
-    const deferredEdits = this.deferredEdits?.splice(0) ?? [];
-    if (deferredEdits.length === 0 || this.applyTextEdits(deferredEdits)) return;
+  #flush(): void {
+    const deferredEdits = this.#deferredEdits?.splice(0) ?? [];
+    if (deferredEdits.length === 0 || this.#applyTextEdits(deferredEdits)) return;
     // One of the waiting changes is forged. Adding them one by one shows which.
-    for (const { change } of deferredEdits) this.editByHash.delete(change.hash);
-    for (const received of deferredEdits) this.applyReceived(received);
+    for (const { change } of deferredEdits) this.#editByHash.delete(change.hash);
+    for (const received of deferredEdits) this.#applyReceived(received);
   }
 
-  private applyReceived(received: ReceivedEdit): boolean {
+  #applyReceived(received: ReceivedEdit): boolean {
     const { edit, operation, change } = received;
     // A change on which it depends may have been dropped since it came.
-    if (!this.isApplicable(edit, change)) return false;
+    if (!this.#isApplicable(edit, change)) return false;
     const isText = fieldKindOf(edit.action) === 'text';
-    if (!(isText ? this.applyTextEdits([received]) : this.applyChanges([operation], this.trackAtoms(edit))))
+    if (!(isText ? this.#applyTextEdits([received]) : this.#applyChanges([operation], this.#trackAtoms(edit))))
       return false;
-    this.recordAuthorship(edit, change.hash, () => change);
+    this.#recordAuthorship(edit, change.hash, () => change);
     return true;
   }
 
@@ -231,19 +231,19 @@ export class AutomergeEngine extends MergeEngine {
    * letter is from, so new letters first get a placeholder atom. Then each letter's cursor, which is the id of its
    * operation, gives the real one.
    */
-  private applyTextEdits(edits: readonly ReceivedEdit[]): boolean {
-    const { automerge } = this;
+  #applyTextEdits(edits: readonly ReceivedEdit[]): boolean {
+    const automerge = this.#automerge;
     const placeholderAtom: Atom = { edit: editIdOf(edits[0]!.edit), index: 0 };
     const fields = new Set<string>();
-    const isAdded = this.applyChanges(
+    const isAdded = this.#applyChanges(
       edits.map(({ operation }) => operation),
       (patches) => {
         for (const patch of patches) {
           const [field, position] = patch.path as [string, number];
           fields.add(field);
-          if (patch.action === 'del') this.atomsOf(field).splice(position, patch.length ?? 1);
+          if (patch.action === 'del') this.#atomsOf(field).splice(position, patch.length ?? 1);
           if (patch.action === 'splice')
-            insertCopies(this.atomsOf(field), position, patch.value.length, placeholderAtom);
+            insertCopies(this.#atomsOf(field), position, patch.value.length, placeholderAtom);
         }
       },
     );
@@ -251,14 +251,14 @@ export class AutomergeEngine extends MergeEngine {
 
     const atomsByOperation = new Map(edits.flatMap(atomsByOperationOf));
     for (const field of fields) {
-      const atoms = this.atomsOf(field);
+      const atoms = this.#atomsOf(field);
       for (
         let position = atoms.indexOf(placeholderAtom);
         position !== -1;
         position = atoms.indexOf(placeholderAtom, position + 1)
       )
         for (const [unit, atom] of (
-          atomsByOperation.get(automerge.getCursor(this.doc, [field], position)) ?? []
+          atomsByOperation.get(automerge.getCursor(this.#doc, [field], position)) ?? []
         ).entries())
           atoms[position + unit] = atom;
     }
@@ -266,12 +266,12 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   /** All concurrent values under a key, and who wrote them. */
-  private valuesAt(object: string, key: string): FieldContent {
-    const values = this.automerge.getBackend(this.doc).getAll(object, key);
+  #valuesAt(object: string, key: string): FieldContent {
+    const values = this.#automerge.getBackend(this.#doc).getAll(object, key);
     return {
       // Each is [type, value, operation id].
       contents: values.map(([, value]) => unescapedValue(value)),
-      atoms: values.map((value) => ({ edit: this.editsByOperation.get(value.at(-1) as string)!, index: 0 })),
+      atoms: values.map((value) => ({ edit: this.#editsByOperation.get(value.at(-1) as string)!, index: 0 })),
     };
   }
 
@@ -279,22 +279,23 @@ export class AutomergeEngine extends MergeEngine {
    * Creates a field's missing object, by a change that is identical at every replica. Otherwise two replicas that start
    * at once would create two objects, and Automerge would only show one.
    */
-  private createFieldObject(action: BoardAction): void {
+  #createFieldObject(action: BoardAction): void {
     const field = documentKeyOf(action);
-    if (this.doc[field] !== undefined || action.do === 'set') return;
-    const creation = creationChangeOf(this.automerge, field, fieldKindOf(action));
-    this.applyChanges([creation]);
-    this.editByHash.set(this.automerge.decodeChange(creation).hash, null);
+    if (this.#doc[field] !== undefined || action.do === 'set') return;
+    const creation = creationChangeOf(this.#automerge, field, fieldKindOf(action));
+    this.#applyChanges([creation]);
+    this.#editByHash.set(this.#automerge.decodeChange(creation).hash, null);
   }
 
   /** Adds all of these changes, or none. */
-  private applyChanges(newChanges: Uint8Array[], patchCallback?: Automerge.PatchCallback<BoardDocument>): boolean {
-    const { automerge, changes } = this;
+  #applyChanges(newChanges: Uint8Array[], patchCallback?: Automerge.PatchCallback<BoardDocument>): boolean {
+    const automerge = this.#automerge;
+    const changes = this.#changes;
     try {
-      [this.currentDoc] = automerge.applyChanges(this.doc, newChanges, patchCallback && { patchCallback });
+      [this.#currentDoc] = automerge.applyChanges(this.#doc, newChanges, patchCallback && { patchCallback });
     } catch {
       // A readable change contradicted its author's other changes and corrupted the document, which must be rebuilt.
-      [this.currentDoc] = automerge.applyChanges(automerge.init<BoardDocument>({ actor: this.actor }), changes);
+      [this.#currentDoc] = automerge.applyChanges(automerge.init<BoardDocument>({ actor: this.#actor }), changes);
       return false;
     }
     for (const change of newChanges) changes.push(change);
@@ -305,18 +306,18 @@ export class AutomergeEngine extends MergeEngine {
    * Whether a change can be applied: it's new, is by the edit's author, only depends on changes that the author had
    * seen, and only touches the edit's field. One that inserts an item does nothing else.
    */
-  private isApplicable({ author, action, seen }: Edit, { actor, hash, deps, ops }: DecodedChange): boolean {
+  #isApplicable({ author, action, seen }: Edit, { actor, hash, deps, ops }: DecodedChange): boolean {
     const field = documentKeyOf(action);
     const isInField = ({ obj, key }: DecodedChange['ops'][number]) =>
       action.do === 'set' || action.do === 'increment' ? obj === ROOT && key === field : obj === objectIdOf(field);
     const isSeen = (dep: string) => {
-      const id = this.editByHash.get(dep);
+      const id = this.#editByHash.get(dep);
       return id === null || (id !== undefined && hasSeenId(seen, id));
     };
     return (
       actor === actorIdOf(replicaKeyOf(author)) &&
       deps.every(isSeen) &&
-      !this.editByHash.has(hash) &&
+      !this.#editByHash.has(hash) &&
       ops.every(isInField) &&
       (action.do !== 'insert' || ops.every((op) => 'insert' in op && op.insert === true)) &&
       (fieldKindOf(action) !== 'text' || ops.every((op) => op.action === 'del' || insertedLetterOf(op) !== ''))
@@ -324,11 +325,11 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   /** Returns a patch callback that does to a field's atoms what Automerge does to its text or list. */
-  private trackAtoms(edit: Edit): Automerge.PatchCallback<BoardDocument> {
+  #trackAtoms(edit: Edit): Automerge.PatchCallback<BoardDocument> {
     const id = editIdOf(edit);
-    const atoms = this.atomsOf(documentKeyOf(edit.action));
+    const atoms = this.#atomsOf(documentKeyOf(edit.action));
     const [removed, added]: [Atom[], Atom[]] = [[], []];
-    this.latestDifference = { removed, added };
+    this.#latestDifference = { removed, added };
     return (patches) => {
       for (const patch of patches) {
         const position = Number(patch.path[1]);
@@ -344,9 +345,9 @@ export class AutomergeEngine extends MergeEngine {
     };
   }
 
-  private atomsOf(field: string): Atom[] {
-    const atoms = this.atoms.get(field) ?? [];
-    this.atoms.set(field, atoms);
+  #atomsOf(field: string): Atom[] {
+    const atoms = this.#atoms.get(field) ?? [];
+    this.#atoms.set(field, atoms);
     return atoms;
   }
 
@@ -354,18 +355,18 @@ export class AutomergeEngine extends MergeEngine {
    * Remembers which edit made a change, and the values that it wrote.
    * @param decode is only called when needed, because it's slow and texts don't need it
    */
-  private recordAuthorship(edit: Edit, hash: string, decode: () => DecodedChange): void {
+  #recordAuthorship(edit: Edit, hash: string, decode: () => DecodedChange): void {
     const { action } = edit;
     const id = editIdOf(edit);
-    this.editByHash.set(hash, id);
-    this.placeholders.remember(edit);
+    this.#editByHash.set(hash, id);
+    this.#placeholders.remember(edit);
     if (action.do === 'set' || action.do === 'add') {
       const { ops, startOp, actor } = decode();
-      for (const offset of ops.keys()) this.editsByOperation.set(`${startOp + offset}@${actor}`, id);
+      for (const offset of ops.keys()) this.#editsByOperation.set(`${startOp + offset}@${actor}`, id);
     }
     // A counter only stores the sum of its increments, not who made them.
     if (action.do === 'increment') {
-      const atoms = this.atomsOf(documentKeyOf(action));
+      const atoms = this.#atomsOf(documentKeyOf(action));
       atoms.push({ edit: id, index: 0 });
       atoms.sort((a, b) => (a.edit < b.edit ? -1 : 1));
     }

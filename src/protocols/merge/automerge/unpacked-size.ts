@@ -50,32 +50,32 @@ function sizeOfColumn(type: number, bytes: Uint8Array): number {
 
 /** Reads numbers in LEB128, and throws at the end of the bytes. */
 class Reader {
-  private readonly bytes: Uint8Array;
-  private offset = 0;
+  readonly #bytes: Uint8Array;
+  #offset = 0;
 
   constructor(bytes: Uint8Array) {
-    this.bytes = bytes;
+    this.#bytes = bytes;
   }
 
   get isAtEnd(): boolean {
-    return this.offset === this.bytes.length;
+    return this.#offset === this.#bytes.length;
   }
 
   take(length: number): Uint8Array {
-    const end = this.offset + length;
-    if (!(end <= this.bytes.length)) throw new Error('This change is cut off.');
-    return this.bytes.subarray(this.offset, (this.offset = end));
+    const end = this.#offset + length;
+    if (!(end <= this.#bytes.length)) throw new Error('This change is cut off.');
+    return this.#bytes.subarray(this.#offset, (this.#offset = end));
   }
 
   unsigned(): number {
-    return this.number(/* isSigned */ false);
+    return this.#number(/* isSigned */ false);
   }
 
   signed(): number {
-    return this.number(/* isSigned */ true);
+    return this.#number(/* isSigned */ true);
   }
 
-  private number(isSigned: boolean): number {
+  #number(isSigned: boolean): number {
     let value = 0;
     for (let weight = 1; weight < 2 ** 64; weight *= 0x80) {
       const byte = this.take(1)[0]!;

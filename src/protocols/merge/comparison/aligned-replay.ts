@@ -15,17 +15,17 @@ type TextAction = Extract<BoardAction, { do: 'type' | 'erase' }>;
  */
 export class AlignedReplay extends Replay {
   /** The same edits replayed through the CRDT, which gives the text that each author saw. */
-  private readonly crdtReplay: Replay;
+  readonly #crdtReplay: Replay;
 
   /** @param writtenIn the CRDT whose text the authors saw. Other CRDTs may order concurrent letters differently */
   constructor(factory: EngineFactory, writtenIn: EngineFactory = () => new CrdtEngine()) {
     super(factory);
-    this.crdtReplay = new Replay(writtenIn);
+    this.#crdtReplay = new Replay(writtenIn);
   }
 
   override dispose(): void {
     super.dispose();
-    this.crdtReplay.dispose();
+    this.#crdtReplay.dispose();
   }
 
   /** Returns the edit as the engine got it. */
@@ -37,8 +37,8 @@ export class AlignedReplay extends Replay {
     }
     // An atom identifies one letter of the text that the edit's author has in a replay.
     const lettersIn = (replay: Replay) => replay.boardOf(edit).read(fieldIdOf(action), 'text').atoms;
-    const alignedEdit = { ...edit, action: alignAction(action, lettersIn(this.crdtReplay), lettersIn(this)) };
-    this.crdtReplay.add(edit);
+    const alignedEdit = { ...edit, action: alignAction(action, lettersIn(this.#crdtReplay), lettersIn(this)) };
+    this.#crdtReplay.add(edit);
     super.add(alignedEdit, hybridTime);
     return alignedEdit;
   }

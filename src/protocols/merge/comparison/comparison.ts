@@ -449,19 +449,19 @@ function joinIntoParts(
 
 /** A map keyed by atom. It's read for every letter of a text, so it avoids building a string key for each lookup. */
 class AtomMap<Value> {
-  private readonly byEdit = new Map<EditId, Value[]>();
+  readonly #byEdit = new Map<EditId, Value[]>();
 
   constructor(entries: Iterable<readonly [Atom, Value]> = []) {
     for (const [atom, value] of entries) this.set(atom, value);
   }
 
   get({ edit, index }: Atom): Value | undefined {
-    return this.byEdit.get(edit)?.[index];
+    return this.#byEdit.get(edit)?.[index];
   }
 
   set({ edit, index }: Atom, value: Value): void {
-    const values = this.byEdit.get(edit) ?? [];
-    this.byEdit.set(edit, values);
+    const values = this.#byEdit.get(edit) ?? [];
+    this.#byEdit.set(edit, values);
     values[index] = value;
   }
 }

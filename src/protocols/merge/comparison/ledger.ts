@@ -160,42 +160,42 @@ export function areDuplicates(a: Edit, b: Edit): boolean {
  * edits together, and are looked at every time. It ignores edits whose authors lack this engine.
  */
 export class LedgerKeeper {
-  private readonly engine: EngineName;
+  readonly #engine: EngineName;
   /** Edits that haven't been processed yet. Most ledgers are never asked for, so the work is put off until one is. */
-  private readonly backlog: EditRecord[] = [];
-  private readonly atomsByEdit = new Map<EditId, AtomsOfEdit>();
+  readonly #backlog: EditRecord[] = [];
+  readonly #atomsByEdit = new Map<EditId, AtomsOfEdit>();
   /** By the edit's action, as JSON. */
-  private readonly writesByAction = new Map<string, Write[]>();
-  private readonly writes: Write[] = [];
+  readonly #writesByAction = new Map<string, Write[]>();
+  readonly #writes: Write[] = [];
   /** The moves of list items, each with the atom at which its item was before. */
-  private readonly moves: { readonly write: Write; readonly from: Atom }[] = [];
+  readonly #moves: { readonly write: Write; readonly from: Atom }[] = [];
   /** The writes whose fates may be out of date. */
-  private readonly stale = new Set<Write>();
+  readonly #stale = new Set<Write>();
 
   // This field and the ones below are as of the latest call of `ledger`.
-  private boardAtoms: readonly Atom[] = [];
+  #boardAtoms: readonly Atom[] = [];
   /** For the atom of each move, by its key, the atom with which its item was inserted. */
-  private origins = new Map<string, Atom>();
+  #origins = new Map<string, Atom>();
   /** By atom key: the atoms that are hidden or belong to a moved list item. Atoms of one list item share an `item`. */
-  private itemPlaces = new Map<string, { readonly atom: Atom; readonly item: { visibleCount: number } }>();
+  #itemPlaces = new Map<string, { readonly atom: Atom; readonly item: { visibleCount: number } }>();
   /**
    * The writes with an atom that is gone although no edit removed it. They're lost, unless a duplicate did the same
    * (`areDuplicates`).
    */
-  private readonly vanished = new Set<Write>();
+  readonly #vanished = new Set<Write>();
   /** Each write's fate, by `arrivalIndex`. Null until the write has been classified. */
-  private readonly fates: (EditFate | null)[] = [];
+  readonly #fates: (EditFate | null)[] = [];
   /** By `arrivalIndex`: the edit that replaced a superseded write. */
-  private readonly replacers: (Edit | null)[] = [];
-  private readonly counts = { lost: 0, doubled: 0, resurrected: 0, superseded: 0, visible: 0 };
+  readonly #replacers: (Edit | null)[] = [];
+  readonly #counts = { lost: 0, doubled: 0, resurrected: 0, superseded: 0, visible: 0 };
 
   constructor(engine: EngineName) {
-    this.engine = engine;
+    this.#engine = engine;
   }
 
   /** Edits may be added in any order, but each only once. */
   add(record: EditRecord): void {
-    this.backlog.push(record);
+    this.#backlog.push(record);
   }
 
   /**
@@ -203,24 +203,24 @@ export class LedgerKeeper {
    * nothing, if no more than one slice is left.
    */
   prepare(fields: () => Fields): boolean {
-    if (this.backlog.length + this.stale.size <= EDITS_PER_SLICE) return true;
-    if (this.backlog.length > EDITS_PER_SLICE) {
-      for (const record of this.backlog.splice(0, EDITS_PER_SLICE)) this.register(record);
+    if (this.#backlog.length + this.#stale.size <= EDITS_PER_SLICE) return true;
+    if (this.#backlog.length > EDITS_PER_SLICE) {
+      for (const record of this.#backlog.splice(0, EDITS_PER_SLICE)) this.#register(record);
     } else {
-      this.catchUp(fields());
-      this.classifyStale(EDITS_PER_SLICE);
+      this.#catchUp(fields());
+      this.#classifyStale(EDITS_PER_SLICE);
     }
     return false;
   }
 
-  private register({ edit, effects }: EditRecord): void {
+  #register({ edit, effects }: EditRecord): void {
     for (const { engine, operation, wasVisible, removedSpans } of effects) {
-      if (engine !== this.engine) continue;
-      const atoms = this.atomsOf(editIdOf(edit));
+      if (engine !== this.#engine) continue;
+      const atoms = this.#atomsOf(editIdOf(edit));
       const addedCount = operation === null ? 0 : atomCountOf(edit.action);
       const actionKey = JSON.stringify(edit.action);
       const write: Write = {
-        arrivalIndex: this.writes.length,
+        arrivalIndex: this.#writes.length,
         edit,
         wasVisible,
         atoms,
@@ -228,39 +228,43 @@ export class LedgerKeeper {
         removals: [],
         sameAction: [],
       };
-      const sameAction = appended(this.writesByAction.get(actionKey), write);
-      this.writesByAction.set(actionKey, sameAction);
+      const sameAction = appended(this.#writesByAction.get(actionKey), write);
+      this.#writesByAction.set(actionKey, sameAction);
       write.sameAction = sameAction;
       write.removals = removedSpans
         .map(parseSpan)
         .filter(({ length }) => length > 0)
-        .map(({ edit, first, length }) => ({ remover: write, atoms: this.atomsOf(edit), first, length }));
+        .map(({ edit, first, length }) => ({ remover: write, atoms: this.#atomsOf(edit), first, length }));
       atoms.creators = appended(atoms.creators, write);
       for (const removal of write.removals) {
         removal.atoms.removals = appended(removal.atoms.removals, removal);
-        for (const creator of removal.atoms.creators ?? []) this.stale.add(creator);
+        for (const creator of removal.atoms.creators ?? []) this.#stale.add(creator);
       }
       // A move only counts if it removed an earlier edit's atom, so that forged moves can't form a cycle.
       const isEarlier = (removal: Removal) => removal.atoms !== atoms && hasSeenId(edit.seen, removal.atoms.id);
       const from = edit.action.do === 'move' && addedCount > 0 ? write.removals.find(isEarlier) : undefined;
-      if (from) this.moves.push({ write, from: { edit: from.atoms.id, index: from.first } });
-      this.writes.push(write);
-      this.fates.push(null);
-      this.replacers.push(null);
-      this.stale.add(write);
+      if (from) this.#moves.push({ write, from: { edit: from.atoms.id, index: from.first } });
+      this.#writes.push(write);
+      this.#fates.push(null);
+      this.#replacers.push(null);
+      this.#stale.add(write);
     }
   }
 
   /** Brings the ledger up to date, and returns a snapshot: edits that are added later don't change it. */
   ledger(fields: Fields): Ledger {
-    this.catchUp(fields);
-    this.classifyStale(Infinity);
-    for (const write of this.vanished) if (write.sameAction.length > 1) this.classifyByDuplicate(write);
+    this.#catchUp(fields);
+    this.#classifyStale(Infinity);
+    for (const write of this.#vanished) if (write.sameAction.length > 1) this.#classifyByDuplicate(write);
 
-    const [writes, fates, replacers] = [this.writes.slice(), this.fates.slice() as EditFate[], this.replacers.slice()];
+    const [writes, fates, replacers] = [
+      this.#writes.slice(),
+      this.#fates.slice() as EditFate[],
+      this.#replacers.slice(),
+    ];
     let entries: readonly LedgerEntry[] | undefined;
     return {
-      counts: { ...this.counts },
+      counts: { ...this.#counts },
       get entries() {
         return (entries ??= entriesOf(writes.sort(byWallClock), fates, replacers));
       },
@@ -269,50 +273,52 @@ export class LedgerKeeper {
 
   /** The marks for the latest result of `ledger`. They're only valid until the next edit. */
   marks(): AtomMarks {
-    const itemKeyOf = (atom: Atom) => atomKey(this.originOf(atom));
-    const drops = this.writes.filter(({ edit }) => edit.action.do === 'drop').flatMap(({ removals }) => removals);
+    const itemKeyOf = (atom: Atom) => atomKey(this.#originOf(atom));
+    const drops = this.#writes.filter(({ edit }) => edit.action.do === 'drop').flatMap(({ removals }) => removals);
     const droppedItems = new Set(
       drops.flatMap(({ atoms, first, length }) =>
         indexRange(first, length).map((index) => itemKeyOf({ edit: atoms.id, index })),
       ),
     );
-    const lost = [...this.vanished].filter(({ arrivalIndex }) => this.fates[arrivalIndex] === 'lost').sort(byWallClock);
+    const lost = [...this.#vanished]
+      .filter(({ arrivalIndex }) => this.#fates[arrivalIndex] === 'lost')
+      .sort(byWallClock);
     return {
       neverVisibleEdits: lost.filter(({ wasVisible }) => !wasVisible).map(({ edit }) => edit),
-      undoneRemovals: this.writes
-        .filter(({ arrivalIndex }) => this.fates[arrivalIndex] === 'resurrected')
+      undoneRemovals: this.#writes
+        .filter(({ arrivalIndex }) => this.#fates[arrivalIndex] === 'resurrected')
         .sort(byWallClock)
         .map(({ edit }) => edit),
-      editOf: (atom) => this.atomsByEdit.get(atom.edit)?.creators?.[0]?.edit,
+      editOf: (atom) => this.#atomsByEdit.get(atom.edit)?.creators?.[0]?.edit,
       lostAtoms: lost.flatMap((write) => {
         const removers = removersOf(write);
         return missingIndexesOf(write).flatMap((index) => (removers[index] ? [] : [{ edit: write.atoms.id, index }]));
       }),
       markOf: (atom) => {
         const { index } = atom;
-        const atoms = this.atomsOf(atom.edit);
+        const atoms = this.#atomsOf(atom.edit);
         if (!atoms.occurrences[index]) return 'lost';
-        if (this.itemOccurrences(atoms, index) > 1) return 'doubled';
+        if (this.#itemOccurrences(atoms, index) > 1) return 'doubled';
         const isRemoved = atoms.removals?.some(({ first, length }) => first <= index && index < first + length);
         return isRemoved || (droppedItems.size > 0 && droppedItems.has(itemKeyOf(atom))) ? 'resurrected' : 'kept';
       },
-      originOf: (atom) => this.originOf(atom),
+      originOf: (atom) => this.#originOf(atom),
     };
   }
 
   /** Takes in the backlog and the board's present fields, and marks the writes that have to be classified again. */
-  private catchUp(fields: Fields): void {
-    for (const record of this.backlog.splice(0)) this.register(record);
-    this.recountAtoms(fields);
-    this.trackMovedItems(fields);
+  #catchUp(fields: Fields): void {
+    for (const record of this.#backlog.splice(0)) this.#register(record);
+    this.#recountAtoms(fields);
+    this.#trackMovedItems(fields);
   }
 
-  private classifyStale(limit: number): void {
+  #classifyStale(limit: number): void {
     let count = 0;
-    for (const write of this.stale) {
+    for (const write of this.#stale) {
       if (count++ === limit) return;
-      this.classify(write);
-      this.stale.delete(write);
+      this.#classify(write);
+      this.#stale.delete(write);
     }
   }
 
@@ -320,17 +326,17 @@ export class LedgerKeeper {
    * Counts the atoms that have come and gone. An engine returns the same object for an atom each time, so the unchanged
    * ends of the list can be skipped.
    */
-  private recountAtoms(fields: Fields): void {
+  #recountAtoms(fields: Fields): void {
     const board: Atom[] = [];
     for (const { atoms } of fields) for (const atom of atoms) board.push(atom);
-    const [before, after] = withoutCommonEnds(this.boardAtoms, board);
+    const [before, after] = withoutCommonEnds(this.#boardAtoms, board);
     const occurrencesBefore = new Map<AtomsOfEdit, AtomsOfEdit['occurrences']>();
     const adjust = (stretch: readonly Atom[], change: number) => {
       // Consecutive letters are mostly from one edit, so the latest lookup is remembered.
       let atoms: AtomsOfEdit | undefined;
       for (const { edit, index } of stretch) {
         if (atoms?.id !== edit) {
-          atoms = this.atomsOf(edit);
+          atoms = this.#atomsOf(edit);
           if (!occurrencesBefore.has(atoms)) occurrencesBefore.set(atoms, atoms.occurrences.slice());
         }
         atoms.occurrences[index] = (atoms.occurrences[index] ?? 0) + change;
@@ -339,107 +345,107 @@ export class LedgerKeeper {
     adjust(before, -1);
     adjust(after, 1);
     for (const [atoms, earlier] of occurrencesBefore)
-      if (atoms.occurrences.some((times, index) => times !== earlier[index])) this.markStale(atoms);
-    this.boardAtoms = board;
+      if (atoms.occurrences.some((times, index) => times !== earlier[index])) this.#markStale(atoms);
+    this.#boardAtoms = board;
   }
 
   /** Finds out which atoms are places of the same list item: each move gives an item a new place, with its own atom. */
-  private trackMovedItems(fields: Fields): void {
+  #trackMovedItems(fields: Fields): void {
     // An edit's author has seen more edits than the author of any of its causes, so sorting by that count gives a
     // causal order.
     const seenCount = ({ edit }: Write) => [...edit.seen.values()].reduce((sum, count) => sum + count, 0);
-    this.moves.sort((a, b) => seenCount(a.write) - seenCount(b.write) || byWallClock(a.write, b.write));
+    this.#moves.sort((a, b) => seenCount(a.write) - seenCount(b.write) || byWallClock(a.write, b.write));
     const hidden = fields.flatMap(({ hidden = [] }) => hidden);
     const atoms = [...hidden];
-    this.origins = new Map();
-    for (const { write, from } of this.moves) {
+    this.#origins = new Map();
+    for (const { write, from } of this.#moves) {
       const atom = { edit: write.atoms.id, index: 0 };
-      this.origins.set(atomKey(atom), this.originOf(from));
-      atoms.push(atom, this.originOf(atom));
+      this.#origins.set(atomKey(atom), this.#originOf(from));
+      atoms.push(atom, this.#originOf(atom));
     }
 
-    const previousPlaces = this.itemPlaces;
+    const previousPlaces = this.#itemPlaces;
     const hiddenKeys = new Set(hidden.map(atomKey));
     const items = new Map<string, { visibleCount: number }>();
-    this.itemPlaces = new Map();
+    this.#itemPlaces = new Map();
     for (const [key, atom] of new Map(atoms.map((atom) => [atomKey(atom), atom]))) {
-      const origin = atomKey(this.originOf(atom));
+      const origin = atomKey(this.#originOf(atom));
       const item = items.get(origin) ?? { visibleCount: 0 };
       items.set(origin, item);
-      if (!hiddenKeys.has(key)) item.visibleCount += this.atomsOf(atom.edit).occurrences[atom.index] ?? 0;
-      this.itemPlaces.set(key, { atom, item });
+      if (!hiddenKeys.has(key)) item.visibleCount += this.#atomsOf(atom.edit).occurrences[atom.index] ?? 0;
+      this.#itemPlaces.set(key, { atom, item });
     }
-    for (const { atom } of [...previousPlaces.values(), ...this.itemPlaces.values()])
-      this.markStale(this.atomsOf(atom.edit));
+    for (const { atom } of [...previousPlaces.values(), ...this.#itemPlaces.values()])
+      this.#markStale(this.#atomsOf(atom.edit));
   }
 
-  private classify(write: Write): void {
+  #classify(write: Write): void {
     const { edit, atoms, addedCount } = write;
     const missingIndexes = missingIndexesOf(write);
     const removers = missingIndexes.length > 0 ? removersOf(write) : [];
     if (missingIndexes.some((index) => !removers[index])) {
-      this.vanished.add(write);
-      return this.setFate(write, 'lost');
+      this.#vanished.add(write);
+      return this.#setFate(write, 'lost');
     }
-    this.vanished.delete(write);
-    if (indexRange(0, addedCount).some((index) => atoms.occurrences[index] && this.itemOccurrences(atoms, index) > 1))
-      return this.setFate(write, 'doubled');
+    this.#vanished.delete(write);
+    if (indexRange(0, addedCount).some((index) => atoms.occurrences[index] && this.#itemOccurrences(atoms, index) > 1))
+      return this.#setFate(write, 'doubled');
     const isBack = ({ atoms, first, length }: Removal) =>
       indexRange(first, length).some(
-        (index) => atoms.occurrences[index] || (edit.action.do === 'drop' && this.itemOccurrences(atoms, index) > 0),
+        (index) => atoms.occurrences[index] || (edit.action.do === 'drop' && this.#itemOccurrences(atoms, index) > 0),
       );
-    if (write.removals.some(isBack)) return this.setFate(write, 'resurrected');
-    if (missingIndexes.length > 0) return this.setFate(write, 'superseded', removers[missingIndexes[0]!]!.edit);
-    this.setFate(write, 'visible');
+    if (write.removals.some(isBack)) return this.#setFate(write, 'resurrected');
+    if (missingIndexes.length > 0) return this.#setFate(write, 'superseded', removers[missingIndexes[0]!]!.edit);
+    this.#setFate(write, 'visible');
   }
 
   /**
    * A write isn't lost if its duplicate did the same. A replaced duplicate only counts if the person who replaced it
    * had seen both writes.
    */
-  private classifyByDuplicate(write: Write): void {
+  #classifyByDuplicate(write: Write): void {
     const { edit, sameAction } = write;
     // Increments have no duplicates, and there can be thousands of the same.
     if (edit.action.do === 'increment') return;
     const duplicates = sameAction.filter(
-      (other) => other.addedCount > 0 && !this.vanished.has(other) && areDuplicates(other.edit, edit),
+      (other) => other.addedCount > 0 && !this.#vanished.has(other) && areDuplicates(other.edit, edit),
     );
     for (const duplicate of duplicates.sort(byWallClock)) {
       const removers = removersOf(duplicate);
       const replacers = missingIndexesOf(duplicate).map((index) => removers[index]!.edit);
       if (replacers.every(({ seen }) => hasSeenEdit(seen, edit)))
-        return this.setFate(write, replacers.length > 0 ? 'superseded' : 'visible', replacers[0]);
+        return this.#setFate(write, replacers.length > 0 ? 'superseded' : 'visible', replacers[0]);
     }
-    this.setFate(write, 'lost');
+    this.#setFate(write, 'lost');
   }
 
-  private setFate({ arrivalIndex }: Write, fate: EditFate, replacer: Edit | null = null): void {
-    const before = this.fates[arrivalIndex];
-    if (before) this.counts[before] -= 1;
-    this.counts[fate] += 1;
-    this.fates[arrivalIndex] = fate;
-    this.replacers[arrivalIndex] = replacer;
+  #setFate({ arrivalIndex }: Write, fate: EditFate, replacer: Edit | null = null): void {
+    const before = this.#fates[arrivalIndex];
+    if (before) this.#counts[before] -= 1;
+    this.#counts[fate] += 1;
+    this.#fates[arrivalIndex] = fate;
+    this.#replacers[arrivalIndex] = replacer;
   }
 
-  private markStale({ creators, removals }: AtomsOfEdit): void {
-    for (const write of creators ?? []) this.stale.add(write);
-    for (const { remover } of removals ?? []) this.stale.add(remover);
+  #markStale({ creators, removals }: AtomsOfEdit): void {
+    for (const write of creators ?? []) this.#stale.add(write);
+    for (const { remover } of removals ?? []) this.#stale.add(remover);
   }
 
   /** How often this atom's item is shown, in whichever of its places. */
-  private itemOccurrences({ id, occurrences }: AtomsOfEdit, index: number): number {
-    const place = this.itemPlaces.size > 0 ? this.itemPlaces.get(atomKey({ edit: id, index })) : undefined;
+  #itemOccurrences({ id, occurrences }: AtomsOfEdit, index: number): number {
+    const place = this.#itemPlaces.size > 0 ? this.#itemPlaces.get(atomKey({ edit: id, index })) : undefined;
     return place?.item.visibleCount ?? occurrences[index] ?? 0;
   }
 
-  private originOf(atom: Atom): Atom {
-    return this.origins.size === 0 ? atom : (this.origins.get(atomKey(atom)) ?? atom);
+  #originOf(atom: Atom): Atom {
+    return this.#origins.size === 0 ? atom : (this.#origins.get(atomKey(atom)) ?? atom);
   }
 
-  private atomsOf(id: EditId): AtomsOfEdit {
-    let atoms = this.atomsByEdit.get(id);
+  #atomsOf(id: EditId): AtomsOfEdit {
+    let atoms = this.#atomsByEdit.get(id);
     // `occurrences` begins with one entry, because most edits make one atom.
-    if (!atoms) this.atomsByEdit.set(id, (atoms = { id, occurrences: [0], creators: null, removals: null }));
+    if (!atoms) this.#atomsByEdit.set(id, (atoms = { id, occurrences: [0], creators: null, removals: null }));
     return atoms;
   }
 }

@@ -36,25 +36,25 @@ interface ReplayedReplica {
  * is what the class has got, or would have got, with this engine.
  */
 export class Replay {
-  private readonly factory: EngineFactory;
-  private readonly records: EditRecord[] = [];
+  readonly #factory: EngineFactory;
+  readonly #records: EditRecord[] = [];
   /** By author: the indexes of its edits in `records`. */
-  private readonly indexesByAuthor = new Map<ReplicaKey, number[]>();
-  private readonly authorReplicas = new Map<ReplicaKey, ReplayedReplica>();
-  private readonly readerReplicas = new Map<string, ReplayedReplica>();
-  private readonly now: () => Milliseconds;
+  readonly #indexesByAuthor = new Map<ReplicaKey, number[]>();
+  readonly #authorReplicas = new Map<ReplicaKey, ReplayedReplica>();
+  readonly #readerReplicas = new Map<string, ReplayedReplica>();
+  readonly #now: () => Milliseconds;
   /** The clock readings of the edit that is being replayed. All replicas' engines read these as their clocks. */
-  private wallClockMs: Milliseconds = 0;
-  private hybridTime: HybridTime | undefined;
+  #wallClockMs: Milliseconds = 0;
+  #hybridTime: HybridTime | undefined;
 
   /** @param now a clock that never jumps, for measuring what the engine costs */
   constructor(factory: EngineFactory, now: () => Milliseconds = () => 0) {
-    this.factory = factory;
-    this.now = now;
+    this.#factory = factory;
+    this.#now = now;
   }
 
   get length(): number {
-    return this.records.length;
+    return this.#records.length;
   }
 
   /**
@@ -63,19 +63,19 @@ export class Replay {
    * @param hybridTime the author's hybrid logical clock, if the caller knows it
    */
   add(edit: Edit, hybridTime?: HybridTime): void {
-    const authorReplica = this.prepareAuthor(edit);
-    this.hybridTime = hybridTime;
+    const authorReplica = this.#prepareAuthor(edit);
+    this.#hybridTime = hybridTime;
     const key = replicaKeyOf(edit.author);
-    const indexes = this.indexesByAuthor.get(key) ?? [];
-    indexes.push(this.records.length);
-    this.indexesByAuthor.set(key, indexes);
+    const indexes = this.#indexesByAuthor.get(key) ?? [];
+    indexes.push(this.#records.length);
+    this.#indexesByAuthor.set(key, indexes);
     authorReplica.counts.set(key, indexes.length);
-    this.records.push({ edit, effects: [authorReplica.boardEngine.apply(edit)] });
+    this.#records.push({ edit, effects: [authorReplica.boardEngine.apply(edit)] });
   }
 
   /** The board of this edit's author: just before `add` is given the edit, or just after. */
   boardOf(edit: Edit): MergeEngine {
-    return this.prepareAuthor(edit).boardEngine.engine;
+    return this.#prepareAuthor(edit).boardEngine.engine;
   }
 
   /**
@@ -84,52 +84,52 @@ export class Replay {
    * @param readerName the reader's replica is kept under this name, so the next call only has to give it new edits
    */
   read(seen: VersionVector | null = null, readerName = ''): MergeResult {
-    let reader = this.readerReplicas.get(readerName);
-    if (!reader || (seen !== null && this.hasEditOutside(reader, seen))) {
+    let reader = this.#readerReplicas.get(readerName);
+    if (!reader || (seen !== null && this.#hasEditOutside(reader, seen))) {
       reader?.boardEngine.engine.dispose();
-      this.readerReplicas.set(readerName, (reader = this.newReplica(READER_REPLICA)));
+      this.#readerReplicas.set(readerName, (reader = this.#newReplica(READER_REPLICA)));
     }
-    for (const record of this.catchUp(reader, seen)) reader.boardEngine.ledgerKeeper.add(record);
+    for (const record of this.#catchUp(reader, seen)) reader.boardEngine.ledgerKeeper.add(record);
     // If one author's replica has stopped, the reader lacks that author's edits.
-    for (const { boardEngine } of this.authorReplicas.values())
+    for (const { boardEngine } of this.#authorReplicas.values())
       if (boardEngine.engine.failure !== null) reader.boardEngine.engine.stop(boardEngine.engine.failure);
     return mergeResultOf(reader.boardEngine, reader.records);
   }
 
   /** What the engine would have cost at a node that has got these edits, in this order. */
   costsAt(self: Replica): BoardEngine['costs'] {
-    const ownReplica = this.replicaOf(self);
-    this.catchUp(ownReplica, null);
+    const ownReplica = this.#replicaOf(self);
+    this.#catchUp(ownReplica, null);
     return ownReplica.boardEngine.costs;
   }
 
   dispose(): void {
-    for (const { boardEngine } of [...this.authorReplicas.values(), ...this.readerReplicas.values()])
+    for (const { boardEngine } of [...this.#authorReplicas.values(), ...this.#readerReplicas.values()])
       boardEngine.engine.dispose();
   }
 
   /** Sets the wall clock to the edit's, and returns its author's replica, with all edits that the author had seen. */
-  private prepareAuthor(edit: Edit): ReplayedReplica {
-    this.wallClockMs = edit.wallClockMs;
-    const authorReplica = this.replicaOf(edit.author);
-    this.catchUp(authorReplica, edit.seen);
+  #prepareAuthor(edit: Edit): ReplayedReplica {
+    this.#wallClockMs = edit.wallClockMs;
+    const authorReplica = this.#replicaOf(edit.author);
+    this.#catchUp(authorReplica, edit.seen);
     return authorReplica;
   }
 
-  private replicaOf(author: Replica): ReplayedReplica {
-    const replica = this.authorReplicas.get(replicaKeyOf(author)) ?? this.newReplica(author);
-    this.authorReplicas.set(replicaKeyOf(author), replica);
+  #replicaOf(author: Replica): ReplayedReplica {
+    const replica = this.#authorReplicas.get(replicaKeyOf(author)) ?? this.#newReplica(author);
+    this.#authorReplicas.set(replicaKeyOf(author), replica);
     return replica;
   }
 
-  private newReplica(self: Replica): ReplayedReplica {
-    const engine = this.factory({ self, wallClock: () => this.wallClockMs, hybridTime: () => this.hybridTime });
-    return { boardEngine: new BoardEngine(engine, this.now), records: [], counts: new Map() };
+  #newReplica(self: Replica): ReplayedReplica {
+    const engine = this.#factory({ self, wallClock: () => this.#wallClockMs, hybridTime: () => this.#hybridTime });
+    return { boardEngine: new BoardEngine(engine, this.#now), records: [], counts: new Map() };
   }
 
-  private hasEditOutside({ counts }: ReplayedReplica, seen: VersionVector): boolean {
+  #hasEditOutside({ counts }: ReplayedReplica, seen: VersionVector): boolean {
     return [...counts].some(
-      ([key, count]) => !hasSeenEdit(seen, this.records[this.indexesByAuthor.get(key)![count - 1]!]!.edit),
+      ([key, count]) => !hasSeenEdit(seen, this.#records[this.#indexesByAuthor.get(key)![count - 1]!]!.edit),
     );
   }
 
@@ -137,20 +137,17 @@ export class Replay {
    * Gives a replica the edits in `seen` that it lacks, or all if `seen` is null, and returns them. It doesn't scan the
    * edits outside `seen`, which pile up for as long as the class is split.
    */
-  private catchUp(
-    { boardEngine, records, counts }: ReplayedReplica,
-    seen: VersionVector | null,
-  ): readonly EditRecord[] {
+  #catchUp({ boardEngine, records, counts }: ReplayedReplica, seen: VersionVector | null): readonly EditRecord[] {
     const dueIndexes: number[] = [];
-    for (const [key, indexes] of this.indexesByAuthor) {
+    for (const [key, indexes] of this.#indexesByAuthor) {
       const lastSeen = seen === null ? Infinity : (seen.get(key) ?? 0);
       let count = counts.get(key) ?? 0;
-      while (count < indexes.length && this.records[indexes[count]!]!.edit.number <= lastSeen) {
+      while (count < indexes.length && this.#records[indexes[count]!]!.edit.number <= lastSeen) {
         dueIndexes.push(indexes[count]!);
         counts.set(key, ++count);
       }
     }
-    const newRecords = dueIndexes.sort((a, b) => a - b).map((index) => this.records[index]!);
+    const newRecords = dueIndexes.sort((a, b) => a - b).map((index) => this.#records[index]!);
     boardEngine.inTransaction(() => {
       for (const record of newRecords) {
         // A replay has one engine, so one effect. Its operation is the engine's encoding of the edit.

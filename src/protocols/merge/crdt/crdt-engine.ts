@@ -50,21 +50,21 @@ const isObject = (value: unknown): value is Record<string, unknown> => typeof va
 export class CrdtEngine extends MergeEngine {
   readonly name = 'crdt';
   /** By field id: a register's values, a counter's increments or a set's additions, sorted by their edit's id. */
-  private readonly pieces = new Map<string, readonly Piece[]>();
+  readonly #pieces = new Map<string, readonly Piece[]>();
   /** By field id: the texts and lists. */
-  private readonly sequences = new Map<string, Sequence>();
+  readonly #sequences = new Map<string, Sequence>();
 
   override read(field: string, kind: FieldKind): FieldContent {
     if (kind !== 'text' && kind !== 'list') {
-      const atoms = this.pieces.get(field) ?? [];
+      const atoms = this.#pieces.get(field) ?? [];
       return { atoms, contents: atoms.map(({ content }) => content) };
     }
     // Letters never move, so a text needs none of the handling of moved items below.
     if (kind === 'text') {
-      const blockTexts = this.sequences.get(field)?.blockTexts ?? [];
+      const blockTexts = this.#sequences.get(field)?.blockTexts ?? [];
       return { contents: blockTexts.map(({ text }) => text), atoms: concatChunks(blockTexts.map(({ ids }) => ids)) };
     }
-    const visible = this.sequences.get(field)?.visible ?? [];
+    const visible = this.#sequences.get(field)?.visible ?? [];
     const contents = visible.map(({ content }) => content);
     // Concurrent moves give an item several places in the list. They conflict, and only the last one is displayed.
     const places = visible.map((element) => (element.movedItem?.places ?? [element]).map(({ id }) => id));
@@ -77,22 +77,22 @@ export class CrdtEngine extends MergeEngine {
   }
 
   override atomsWithTombstones(field: string): readonly Atom[] {
-    return this.sequences.get(field)?.allElements.map(({ id }) => id) ?? [];
+    return this.#sequences.get(field)?.allElements.map(({ id }) => id) ?? [];
   }
 
   override get tombstoneCount(): number {
-    return [...this.sequences.values()].reduce((sum, { allElements, length }) => sum + allElements.length - length, 0);
+    return [...this.#sequences.values()].reduce((sum, { allElements, length }) => sum + allElements.length - length, 0);
   }
 
   override textLength(field: string): number {
-    return this.sequences.get(field)?.length ?? 0;
+    return this.#sequences.get(field)?.length ?? 0;
   }
 
   /** Applies a local edit, and also returns the atoms that it removed and added. */
   override applyWithDifference(edit: Edit): EditOutcome {
     const { action } = edit;
     if (action.do !== 'type' && action.do !== 'erase') return super.applyWithDifference(edit);
-    const sequence = this.sequenceOf(fieldIdOf(action));
+    const sequence = this.#sequenceOf(fieldIdOf(action));
     const erased = action.do === 'erase' ? sequence.slice(action.position, action.position + action.count) : [];
     const operation = this.apply(edit);
     const typed = sequence.insertedBy(editIdOf(edit));
@@ -100,20 +100,20 @@ export class CrdtEngine extends MergeEngine {
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
-    const change = this.changeFor(edit);
+    const change = this.#changeFor(edit);
     if (change === null) return null;
-    this.applyChange(edit, change);
+    this.#applyChange(edit, change);
     return encodeBody(change);
   }
 
   protected override applyRemote(edit: Edit, operation: EngineOperation): boolean {
     const change = decodeChange(operation);
-    return change !== null && this.applyChange(edit, change);
+    return change !== null && this.#applyChange(edit, change);
   }
 
   /** Turns an edit into a change of the current board. Null if there's nothing to do. */
-  private changeFor({ action }: Edit): CrdtChange | null {
-    const sequence = this.sequenceOf(fieldIdOf(action));
+  #changeFor({ action }: Edit): CrdtChange | null {
+    const sequence = this.#sequenceOf(fieldIdOf(action));
     switch (action.do) {
       case 'remove':
         return this.read(fieldIdOf(action), 'set').contents.includes(action.item) ? {} : null;
@@ -138,12 +138,12 @@ export class CrdtEngine extends MergeEngine {
   }
 
   /** Applies a change. Returns false if the change refers to something that its author can't have seen. */
-  private applyChange(edit: Edit, { place, from, to }: CrdtChange): boolean {
+  #applyChange(edit: Edit, { place, from, to }: CrdtChange): boolean {
     const { action, seen } = edit;
     const id = editIdOf(edit);
     const field = fieldIdOf(action);
-    const pieces = this.pieces.get(field) ?? [];
-    const sequence = this.sequenceOf(field);
+    const pieces = this.#pieces.get(field) ?? [];
+    const sequence = this.#sequenceOf(field);
     // `seen` is the author's version vector. Another node may or may not have an edit beyond it yet, so a reference to
     // one would make the result depend on the order of arrival.
     if (isUnseen(place?.parent, seen) || isUnseen(from, seen) || isUnseen(to, seen)) return false;
@@ -153,19 +153,19 @@ export class CrdtEngine extends MergeEngine {
     switch (action.do) {
       // A multi-value register keeps all concurrent values.
       case 'set':
-        return this.setPieces(
+        return this.#setPieces(
           field,
           pieces.filter(({ edit }) => !hasSeenId(seen, edit)),
           { edit: id, index: 0, content: action.value },
         );
       // A counter is the sum of all increments.
       case 'increment':
-        return this.setPieces(field, pieces, { edit: id, index: 0, content: action.by });
+        return this.#setPieces(field, pieces, { edit: id, index: 0, content: action.by });
       // An observed-remove set without tombstones: an item is there while it has any additions.
       case 'add':
-        return this.setPieces(field, pieces, { edit: id, index: 0, content: action.item });
+        return this.#setPieces(field, pieces, { edit: id, index: 0, content: action.item });
       case 'remove':
-        return this.setPieces(
+        return this.#setPieces(
           field,
           pieces.filter(({ edit, content }) => content !== action.item || !hasSeenId(seen, edit)),
         );
@@ -186,14 +186,14 @@ export class CrdtEngine extends MergeEngine {
     }
   }
 
-  private setPieces(field: string, pieces: readonly Piece[], ...added: Piece[]): true {
-    this.pieces.set(field, [...pieces, ...added].sort(compareAtoms));
+  #setPieces(field: string, pieces: readonly Piece[], ...added: Piece[]): true {
+    this.#pieces.set(field, [...pieces, ...added].sort(compareAtoms));
     return true;
   }
 
-  private sequenceOf(field: string): Sequence {
-    let sequence = this.sequences.get(field);
-    if (!sequence) this.sequences.set(field, (sequence = new Sequence()));
+  #sequenceOf(field: string): Sequence {
+    let sequence = this.#sequences.get(field);
+    if (!sequence) this.#sequences.set(field, (sequence = new Sequence()));
     return sequence;
   }
 }

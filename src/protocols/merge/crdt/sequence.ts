@@ -63,14 +63,14 @@ const MAX_BLOCK_LENGTH = 128;
  * must come in causal order, each once.
  */
 export class Sequence {
-  private readonly root: Pick<SequenceElement, ChildSide> = { lefts: NO_ELEMENTS, rights: NO_ELEMENTS };
+  readonly #root: Pick<SequenceElement, ChildSide> = { lefts: NO_ELEMENTS, rights: NO_ELEMENTS };
   /** The tree from left to right. Only an empty sequence has an empty block. */
-  private readonly blocks: Block[] = [{ elements: [], visibleCount: 0, cachedText: null }];
-  private readonly elementsByEdit = new Map<EditId, readonly SequenceElement[]>();
+  readonly #blocks: Block[] = [{ elements: [], visibleCount: 0, cachedText: null }];
+  readonly #elementsByEdit = new Map<EditId, readonly SequenceElement[]>();
 
   /** All elements in order, including the hidden ones (tombstones). */
   get allElements(): readonly SequenceElement[] {
-    return this.blocks.flatMap(({ elements }) => elements);
+    return this.#blocks.flatMap(({ elements }) => elements);
   }
 
   get visible(): readonly SequenceElement[] {
@@ -79,19 +79,19 @@ export class Sequence {
 
   /** The visible text, block by block. Only blocks that have changed since the last call are read letter by letter. */
   get blockTexts(): readonly BlockText[] {
-    return this.blocks.map((block) => (block.cachedText ??= blockTextOf(block)));
+    return this.#blocks.map((block) => (block.cachedText ??= blockTextOf(block)));
   }
 
   /** How many elements are visible. */
   get length(): number {
-    return this.blocks.reduce((sum, { visibleCount }) => sum + visibleCount, 0);
+    return this.#blocks.reduce((sum, { visibleCount }) => sum + visibleCount, 0);
   }
 
   /** The visible elements from one position up to another, as in an array. */
   slice(from: number, to: number): SequenceElement[] {
     const found: SequenceElement[] = [];
     let position = 0;
-    for (const { elements, visibleCount } of this.blocks) {
+    for (const { elements, visibleCount } of this.#blocks) {
       if (position >= to) break;
       if (visibleCount === 0 || position + visibleCount <= from) {
         position += visibleCount;
@@ -108,7 +108,7 @@ export class Sequence {
   }
 
   insertedBy(editId: EditId): readonly SequenceElement[] {
-    return this.elementsByEdit.get(editId) ?? [];
+    return this.#elementsByEdit.get(editId) ?? [];
   }
 
   find({ edit, index }: Atom): SequenceElement | undefined {
@@ -117,10 +117,10 @@ export class Sequence {
 
   /** Hides the elements from `first` to `last`, but only those of edits that the removal's author had `seen`. */
   remove(first: SequenceElement, last: SequenceElement, seen: VersionVector): void {
-    const [from, to] = [this.blocks.indexOf(first.block), this.blocks.indexOf(last.block)];
+    const [from, to] = [this.#blocks.indexOf(first.block), this.#blocks.indexOf(last.block)];
     // Consecutive letters are mostly from one edit, so the latest lookup in `seen` is remembered.
     let lastLookup = { edit: '', isSeen: false };
-    for (const block of this.blocks.slice(from, to + 1)) {
+    for (const block of this.#blocks.slice(from, to + 1)) {
       const end = block === last.block ? indexInBlock(last) + 1 : block.elements.length;
       for (let index = block === first.block ? indexInBlock(first) : 0; index < end; index++) {
         const element = block.elements[index]!;
@@ -138,9 +138,9 @@ export class Sequence {
   placeAt(position: number): TreePosition {
     const [before] = this.slice(position - 1, position);
     if (!before && position > 0) return this.placeAt(this.length);
-    if ((before ?? this.root).rights.length === 0) return { parent: before?.id ?? null, side: 'rights' };
-    const { block, index } = this.gapAfter(before);
-    const next = block.elements[index] ?? this.blocks[this.blocks.indexOf(block) + 1]!.elements[0]!;
+    if ((before ?? this.#root).rights.length === 0) return { parent: before?.id ?? null, side: 'rights' };
+    const { block, index } = this.#gapAfter(before);
+    const next = block.elements[index] ?? this.#blocks[this.#blocks.indexOf(block) + 1]!.elements[0]!;
     return { parent: next.id, side: 'lefts' };
   }
 
@@ -151,10 +151,10 @@ export class Sequence {
   /** Inserts elements at an existing place, each as the right child of the previous one. */
   insert(editId: EditId, { parent, side }: TreePosition, contents: readonly string[]): readonly SequenceElement[] {
     const parentElement = parent === null ? undefined : this.find(parent)!;
-    const siblings = (parentElement ?? this.root)[side];
+    const siblings = (parentElement ?? this.#root)[side];
     const laterIndex = siblings.findIndex(({ id }) => compareAtoms(id, { edit: editId, index: 0 }) > 0);
     const siblingIndex = laterIndex === -1 ? siblings.length : laterIndex;
-    const { block, index } = this.gapOfChild(
+    const { block, index } = this.#gapOfChild(
       parentElement,
       side,
       siblingIndex > 0 ? siblings[siblingIndex - 1] : undefined,
@@ -172,12 +172,12 @@ export class Sequence {
       };
     });
     for (let i = 1; i < inserted.length; i++) inserted[i - 1]!.rights = [inserted[i]!];
-    this.elementsByEdit.set(editId, inserted);
-    (parentElement ?? this.root)[side] = siblings.toSpliced(siblingIndex, 0, inserted[0]!);
+    this.#elementsByEdit.set(editId, inserted);
+    (parentElement ?? this.#root)[side] = siblings.toSpliced(siblingIndex, 0, inserted[0]!);
     block.elements.splice(index, 0, ...inserted);
     block.visibleCount += inserted.length;
     block.cachedText = null;
-    while (block.elements.length > MAX_BLOCK_LENGTH) this.split(block);
+    while (block.elements.length > MAX_BLOCK_LENGTH) this.#split(block);
     return inserted;
   }
 
@@ -187,25 +187,25 @@ export class Sequence {
    * @param parent undefined for the root
    * @param sibling the child before it on its side, if there is one
    */
-  private gapOfChild(parent: SequenceElement | undefined, side: ChildSide, sibling: SequenceElement | undefined): Gap {
-    if (sibling) return this.gapAfter(outermost(sibling, 'rights'));
-    if (!parent || side === 'rights') return this.gapAfter(parent);
+  #gapOfChild(parent: SequenceElement | undefined, side: ChildSide, sibling: SequenceElement | undefined): Gap {
+    if (sibling) return this.#gapAfter(outermost(sibling, 'rights'));
+    if (!parent || side === 'rights') return this.#gapAfter(parent);
     const next = outermost(parent, 'lefts');
     return { block: next.block, index: indexInBlock(next) };
   }
 
   /** The gap after an element, or the beginning of the sequence if there's no element. */
-  private gapAfter(element: SequenceElement | undefined): Gap {
-    return element ? { block: element.block, index: indexInBlock(element) + 1 } : { block: this.blocks[0]!, index: 0 };
+  #gapAfter(element: SequenceElement | undefined): Gap {
+    return element ? { block: element.block, index: indexInBlock(element) + 1 } : { block: this.#blocks[0]!, index: 0 };
   }
 
   /** Moves the end of a block into a new one. */
-  private split(block: Block): void {
+  #split(block: Block): void {
     const elements = block.elements.splice(-MAX_BLOCK_LENGTH / 2);
     const next = { elements, visibleCount: elements.filter(({ isVisible }) => isVisible).length, cachedText: null };
     for (const element of elements) element.block = next;
     block.visibleCount -= next.visibleCount;
-    this.blocks.splice(this.blocks.indexOf(block) + 1, 0, next);
+    this.#blocks.splice(this.#blocks.indexOf(block) + 1, 0, next);
   }
 }
 

@@ -44,42 +44,42 @@ const escapeForLoro = escaperOf(/[/\0]/, /^\p{Extended_Pictographic}/u);
  */
 export class LoroEngine extends MergeEngine {
   readonly name = 'loro';
-  private readonly loro: LoroLibrary;
-  private readonly peer: Loro.PeerID;
-  private currentDoc: Loro.LoroDoc | null = null;
+  readonly #loro: LoroLibrary;
+  readonly #peer: Loro.PeerID;
+  #currentDoc: Loro.LoroDoc | null = null;
   /** Loro only says which peer wrote a key of a map last. This is that peer's latest edit there, by `writerKey`. */
-  private readonly latestMapWrites = new Map<string, EditId>();
+  readonly #latestMapWrites = new Map<string, EditId>();
   /** The edit that inserted or moved a list item, by the id of Loro's operation. */
-  private readonly listEditsByOperation = new Map<string, EditId>();
+  readonly #listEditsByOperation = new Map<string, EditId>();
   /** By field: the letters of a text, and the increments of a counter. */
-  private readonly atoms = new Map<string, Atom[]>();
+  readonly #atoms = new Map<string, Atom[]>();
   /** The document's texts have a placeholder for each half of an emoji. This puts the real ones back. */
-  private readonly placeholders = new SurrogatePlaceholders();
+  readonly #placeholders = new SurrogatePlaceholders();
 
   constructor({ self }: Pick<EngineContext, 'self'>, loro: LoroLibrary) {
     super();
-    this.loro = loro;
-    this.peer = peerIdOf(self);
+    this.#loro = loro;
+    this.#peer = peerIdOf(self);
   }
 
   /** Created on first use: a broken library can throw here, and `GuardedEngine` doesn't guard the constructor. */
-  private get doc(): Loro.LoroDoc {
-    if (this.currentDoc) return this.currentDoc;
-    this.currentDoc = new this.loro.LoroDoc();
-    this.currentDoc.setPeerId(this.peer);
-    return this.currentDoc;
+  get #doc(): Loro.LoroDoc {
+    if (this.#currentDoc) return this.#currentDoc;
+    this.#currentDoc = new this.#loro.LoroDoc();
+    this.#currentDoc.setPeerId(this.#peer);
+    return this.#currentDoc;
   }
 
   override savedBytes(): number {
-    return this.doc.export({ mode: 'snapshot' }).length;
+    return this.#doc.export({ mode: 'snapshot' }).length;
   }
 
   override dispose(): void {
-    this.currentDoc?.free();
+    this.#currentDoc?.free();
   }
 
   override read(field: string, kind: FieldKind): FieldContent {
-    const { doc } = this;
+    const doc = this.#doc;
     const name = escapeForLoro(field);
     switch (kind) {
       case 'value':
@@ -87,17 +87,17 @@ export class LoroEngine extends MergeEngine {
         const map = doc.getMap(name);
         const keys = map.keys().sort();
         const editThatWrote = (key: string) =>
-          this.latestMapWrites.get(writerKey(map.getLastEditor(key)!, field, unescaped(key)))!;
+          this.#latestMapWrites.get(writerKey(map.getLastEditor(key)!, field, unescaped(key)))!;
         return {
           contents: keys.map((key) => unescapedValue(map.get(key))),
           atoms: keys.map((key) => ({ edit: editThatWrote(key), index: 0 })),
         };
       }
       case 'counter':
-        return { contents: [doc.getCounter(name).value], atoms: this.atomsOf(field).toSorted(compareAtoms) };
+        return { contents: [doc.getCounter(name).value], atoms: this.#atomsOf(field).toSorted(compareAtoms) };
       case 'text': {
-        const atoms = [...this.atomsOf(field)];
-        return { contents: [this.placeholders.restored(doc.getText(name).toString(), () => atoms)], atoms };
+        const atoms = [...this.#atomsOf(field)];
+        return { contents: [this.#placeholders.restored(doc.getText(name).toString(), () => atoms)], atoms };
       }
       case 'list': {
         const list = doc.getMovableList(name);
@@ -106,7 +106,7 @@ export class LoroEngine extends MergeEngine {
         return {
           contents,
           atoms: ids.map(({ peer, counter }) => ({
-            edit: this.listEditsByOperation.get(`${counter}@${peer}`)!,
+            edit: this.#listEditsByOperation.get(`${counter}@${peer}`)!,
             index: 0,
           })),
         };
@@ -115,23 +115,23 @@ export class LoroEngine extends MergeEngine {
   }
 
   override textLength(field: string): number {
-    return this.atomsOf(field).length;
+    return this.#atomsOf(field).length;
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
     const action = clampToField(edit.action, this);
     if (action === null) return null;
-    const versionBefore = this.doc.oplogVersion();
-    this.withAuthorship(edit, () => {
-      this.applyAction(escapeForLibrary(action, escapeForLoro));
-      this.doc.commit();
+    const versionBefore = this.#doc.oplogVersion();
+    this.#withAuthorship(edit, () => {
+      this.#applyAction(escapeForLibrary(action, escapeForLoro));
+      this.#doc.commit();
     });
-    return this.doc.export({ mode: 'update', from: versionBefore });
+    return this.#doc.export({ mode: 'update', from: versionBefore });
   }
 
   protected override applyRemote(edit: Edit, update: EngineOperation): boolean {
     try {
-      this.withAuthorship(edit, () => this.doc.import(update));
+      this.#withAuthorship(edit, () => this.#doc.import(update));
       return true;
     } catch {
       // The update's checksum is wrong, and Loro has left the document alone.
@@ -139,8 +139,8 @@ export class LoroEngine extends MergeEngine {
     }
   }
 
-  private applyAction(action: BoardAction): unknown {
-    const { doc } = this;
+  #applyAction(action: BoardAction): unknown {
+    const doc = this.#doc;
     const name = escapeForLoro(fieldIdOf(action));
     switch (action.do) {
       case 'set':
@@ -165,30 +165,30 @@ export class LoroEngine extends MergeEngine {
   }
 
   /** Runs `change`, and remembers that what it adds to the document is this edit's. */
-  private withAuthorship(edit: Edit, change: () => void): void {
+  #withAuthorship(edit: Edit, change: () => void): void {
     const { action } = edit;
     const [id, peer, field] = [editIdOf(edit), peerIdOf(edit.author), fieldIdOf(action)];
-    const nextCounter = this.doc.oplogVersion().get(peer) ?? 0;
+    const nextCounter = this.#doc.oplogVersion().get(peer) ?? 0;
     const onText = ({ events }: Loro.LoroEventBatch) => {
-      for (const { diff } of events) if (diff.type === 'text') applyDelta(this.atomsOf(field), diff.diff, id);
+      for (const { diff } of events) if (diff.type === 'text') applyDelta(this.#atomsOf(field), diff.diff, id);
     };
     const unsubscribe =
-      fieldKindOf(action) === 'text' ? this.doc.getText(escapeForLoro(field)).subscribe(onText) : null;
+      fieldKindOf(action) === 'text' ? this.#doc.getText(escapeForLoro(field)).subscribe(onText) : null;
     try {
       change();
     } finally {
       unsubscribe?.();
     }
-    this.placeholders.remember(edit);
-    if (action.do === 'set') this.latestMapWrites.set(writerKey(peer, field, VALUE_KEY), id);
-    if (action.do === 'add') this.latestMapWrites.set(writerKey(peer, field, action.item), id);
-    if (action.do === 'insert' || action.do === 'move') this.listEditsByOperation.set(`${nextCounter}@${peer}`, id);
-    if (action.do === 'increment') this.atomsOf(field).push({ edit: id, index: 0 });
+    this.#placeholders.remember(edit);
+    if (action.do === 'set') this.#latestMapWrites.set(writerKey(peer, field, VALUE_KEY), id);
+    if (action.do === 'add') this.#latestMapWrites.set(writerKey(peer, field, action.item), id);
+    if (action.do === 'insert' || action.do === 'move') this.#listEditsByOperation.set(`${nextCounter}@${peer}`, id);
+    if (action.do === 'increment') this.#atomsOf(field).push({ edit: id, index: 0 });
   }
 
-  private atomsOf(field: string): Atom[] {
-    const atoms = this.atoms.get(field) ?? [];
-    this.atoms.set(field, atoms);
+  #atomsOf(field: string): Atom[] {
+    const atoms = this.#atoms.get(field) ?? [];
+    this.#atoms.set(field, atoms);
     return atoms;
   }
 }

@@ -46,40 +46,41 @@ type CounterStyle =
  */
 export class YjsEngine extends MergeEngine {
   readonly name: 'yjs' | 'yjs-read-write';
-  private readonly doc = new Y.Doc({ guid: '' });
-  private readonly client: number;
+  readonly #doc = new Y.Doc({ guid: '' });
+  readonly #client: number;
   /** The atom of each insertion, by client id, and then by Yjs's clock, which numbers a client's insertions from 0. */
-  private readonly atomsByClient = new Map<number, Atom[]>();
+  readonly #atomsByClient = new Map<number, Atom[]>();
   /** The document's texts have a placeholder for each half of an emoji. This puts the real ones back. */
-  private readonly placeholders = new SurrogatePlaceholders();
+  readonly #placeholders = new SurrogatePlaceholders();
 
   constructor({ self }: Pick<EngineContext, 'self'>, counterStyle: CounterStyle = 'an entry for each client') {
     super();
     this.name = counterStyle === 'read and write' ? 'yjs-read-write' : 'yjs';
-    this.client = clientIdOf(self);
-    this.doc.clientID = NO_CLIENT;
+    this.#client = clientIdOf(self);
+    this.#doc.clientID = NO_CLIENT;
   }
 
   override inTransaction<Result>(receive: () => Result): Result {
-    return this.doc.transact(receive);
+    return this.#doc.transact(receive);
   }
 
   override get tombstoneCount(): number {
-    const structs = [...this.doc.store.clients.values()].flat();
+    const structs = [...this.#doc.store.clients.values()].flat();
     return structs.reduce((sum, { deleted, length }) => sum + (deleted ? length : 0), 0);
   }
 
   override savedBytes(): number {
-    return Y.encodeStateAsUpdate(this.doc).length;
+    return Y.encodeStateAsUpdate(this.#doc).length;
   }
 
   override read(field: string, kind: FieldKind): FieldContent {
-    const { doc, values } = this;
+    const doc = this.#doc;
+    const values = this.#values;
     const name = escaped(field);
     switch (kind) {
       case 'value': {
         const newest = values._map.get(name);
-        return newest ? { contents: [unescapedValue(values.get(name))], atoms: this.atomsOf(newest) } : EMPTY_CONTENT;
+        return newest ? { contents: [unescapedValue(values.get(name))], atoms: this.#atomsOf(newest) } : EMPTY_CONTENT;
       }
       case 'counter': {
         const entries = [...doc.getMap(name)._map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
@@ -87,21 +88,21 @@ export class YjsEngine extends MergeEngine {
         const sums = [values._map.get(name), ...entries].filter((item): item is Y.Item => item?.deleted === false);
         return {
           contents: sums.map(({ content }): unknown => content.getContent().at(-1)),
-          atoms: sums.flatMap((sum) => this.incrementsIn(sum)),
+          atoms: sums.flatMap((sum) => this.#incrementsIn(sum)),
         };
       }
       case 'set': {
         const items = [...doc.getMap(name)._map].filter(([, { deleted }]) => !deleted).sort();
         return {
           contents: items.map(([key]) => unescaped(key)),
-          atoms: items.flatMap(([, item]) => this.atomsOf(item)),
+          atoms: items.flatMap(([, item]) => this.#atomsOf(item)),
         };
       }
       case 'text': {
         const text = doc.getText(name);
-        const atoms = () => this.atomsIn(text);
+        const atoms = () => this.#atomsIn(text);
         return {
-          contents: [this.placeholders.restored(text.toString(), atoms)],
+          contents: [this.#placeholders.restored(text.toString(), atoms)],
           get atoms() {
             return atoms();
           },
@@ -109,65 +110,67 @@ export class YjsEngine extends MergeEngine {
       }
       case 'list': {
         const list = doc.getArray(name);
-        return { contents: list.toArray().map(unescapedValue), atoms: this.atomsIn(list) };
+        return { contents: list.toArray().map(unescapedValue), atoms: this.#atomsIn(list) };
       }
     }
   }
 
   override textLength(field: string): number {
-    return this.doc.getText(escaped(field)).length;
+    return this.#doc.getText(escaped(field)).length;
   }
 
   override applyWithDifference(edit: Edit): EditOutcome {
     if (fieldKindOf(edit.action) !== 'text') return super.applyWithDifference(edit);
-    const { doc, client } = this;
+    const doc = this.#doc;
+    const client = this.#client;
     const text = doc.getText(escaped(fieldIdOf(edit.action)));
     const firstClock = Y.getState(doc.store, client);
     let removed: readonly Atom[] = [];
     // The deleted items must be read before the transaction ends, when Yjs merges them with their deleted neighbours.
     const listener = (transaction: Y.Transaction) => {
-      removed = itemsDeletedFrom(text, transaction).flatMap((item) => this.atomsOf(item));
+      removed = itemsDeletedFrom(text, transaction).flatMap((item) => this.#atomsOf(item));
     };
     doc.on('beforeObserverCalls', listener);
     const operation = this.apply(edit);
     doc.off('beforeObserverCalls', listener);
-    return { operation, removed, added: this.atomsByClient.get(client)?.slice(firstClock) ?? [] };
+    return { operation, removed, added: this.#atomsByClient.get(client)?.slice(firstClock) ?? [] };
   }
 
   protected override applyLocal(edit: Edit): EngineOperation | null {
     const action = clampToField(edit.action, this);
     if (action === null) return null;
-    this.doc.clientID = this.client;
-    const change = () => this.applyAction(escapeForLibrary(action));
-    const update = this.withAuthorship(this.client, edit, () => captureUpdate(this.doc, change));
-    this.doc.clientID = NO_CLIENT;
+    this.#doc.clientID = this.#client;
+    const change = () => this.#applyAction(escapeForLibrary(action));
+    const update = this.#withAuthorship(this.#client, edit, () => captureUpdate(this.#doc, change));
+    this.#doc.clientID = NO_CLIENT;
     return update;
   }
 
   protected override applyRemote(edit: Edit, update: EngineOperation): boolean {
-    const { doc } = this;
+    const doc = this.#doc;
     const client = clientIdOf(edit.author);
     const wasSeen = ({ client, clock }: Y.ID) => {
-      const atom = this.atomsByClient.get(client)?.[clock];
+      const atom = this.#atomsByClient.get(client)?.[clock];
       return atom !== undefined && hasSeenId(edit.seen, atom.edit);
     };
     if (!isNextUpdate(doc, client, update, wasSeen, edit.action)) return false;
-    this.withAuthorship(client, edit, () => Y.applyUpdate(doc, update));
+    this.#withAuthorship(client, edit, () => Y.applyUpdate(doc, update));
     return true;
   }
 
-  private get values(): Y.Map<unknown> {
-    return this.doc.getMap('values');
+  get #values(): Y.Map<unknown> {
+    return this.#doc.getMap('values');
   }
 
-  private applyAction(action: BoardAction): unknown {
-    const { doc, values } = this;
+  #applyAction(action: BoardAction): unknown {
+    const doc = this.#doc;
+    const values = this.#values;
     const field = escaped(fieldIdOf(action));
     switch (action.do) {
       case 'set':
         return values.set(field, action.value);
       case 'increment': {
-        const [map, key] = this.name === 'yjs' ? [doc.getMap(field), String(this.client)] : [values, field];
+        const [map, key] = this.name === 'yjs' ? [doc.getMap(field), String(this.#client)] : [values, field];
         return map.set(key, (Number(map.get(key)) || 0) + action.by);
       }
       case 'add':
@@ -192,26 +195,26 @@ export class YjsEngine extends MergeEngine {
   }
 
   /** Runs `change`, and remembers that what it adds to the document for this client is this edit's. */
-  private withAuthorship<Result>(client: number, edit: Edit, change: () => Result): Result {
+  #withAuthorship<Result>(client: number, edit: Edit, change: () => Result): Result {
     const result = change();
     const id = editIdOf(edit);
-    const atoms = this.atomsByClient.get(client) ?? [];
-    const nextClock = Y.getState(this.doc.store, client);
+    const atoms = this.#atomsByClient.get(client) ?? [];
+    const nextClock = Y.getState(this.#doc.store, client);
     for (let index = 0; atoms.length < nextClock; index++) atoms.push({ edit: id, index });
-    this.atomsByClient.set(client, atoms);
-    this.placeholders.remember(edit);
+    this.#atomsByClient.set(client, atoms);
+    this.#placeholders.remember(edit);
     return result;
   }
 
-  private atomsOf({ id, length }: Y.Item): readonly Atom[] {
-    return this.atomsByClient.get(id.client)!.slice(id.clock, id.clock + length);
+  #atomsOf({ id, length }: Y.Item): readonly Atom[] {
+    return this.#atomsByClient.get(id.client)!.slice(id.clock, id.clock + length);
   }
 
   /** The atoms of a text or an array, from a walk along Yjs's linked list of items. */
-  private atomsIn({ _start }: { readonly _start: Y.Item | null }): readonly Atom[] {
+  #atomsIn({ _start }: { readonly _start: Y.Item | null }): readonly Atom[] {
     const atoms: Atom[] = [];
     for (let item = _start; item !== null; item = item.right)
-      if (!item.deleted && item.countable) for (const atom of this.atomsOf(item)) atoms.push(atom);
+      if (!item.deleted && item.countable) for (const atom of this.#atomsOf(item)) atoms.push(atom);
     return atoms;
   }
 
@@ -219,12 +222,12 @@ export class YjsEngine extends MergeEngine {
    * The increments that a sum includes. Each write of a sum has read the one that it replaced, and Yjs stores that as
    * the item's `origin`. So this follows the origins back.
    */
-  private incrementsIn(newest: Y.Item): readonly Atom[] {
+  #incrementsIn(newest: Y.Item): readonly Atom[] {
     const atoms: Atom[] = [];
     for (let id: Y.ID | null = newest.lastId; id !== null;) {
-      atoms.push(this.atomsByClient.get(id.client)![id.clock]!);
+      atoms.push(this.#atomsByClient.get(id.client)![id.clock]!);
       // Yjs merges consecutive overwritten items of one client.
-      const item = Y.getItem(this.doc.store, id) as Y.Item;
+      const item = Y.getItem(this.#doc.store, id) as Y.Item;
       id = id.clock > item.id.clock ? Y.createID(id.client, id.clock - 1) : item.origin;
     }
     return atoms.reverse();

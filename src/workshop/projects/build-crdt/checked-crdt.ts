@@ -51,44 +51,44 @@ const MAX_VALUE_LENGTH = 1_000;
  * pure, so results are cached: thousands of runs share few calls. Methods throw a `FailedCall` if the code is at fault.
  */
 export class CheckedCrdt {
-  private readonly type: CrdtType;
-  private readonly load: () => CrdtCaller;
-  private caller: CrdtCaller;
-  private readonly statesByJson = new Map<string, InternedState>();
-  private readonly resultsByCall = new Map<string, InternedState>();
-  private readonly valuesByState = new Map<InternedState, CrdtValue>();
-  private readonly latestCalls: (readonly [method: CrdtMethod, args: string, resultJson: string])[] = [];
-  private totalJsonLength = 0;
+  readonly #type: CrdtType;
+  readonly #load: () => CrdtCaller;
+  #caller: CrdtCaller;
+  readonly #statesByJson = new Map<string, InternedState>();
+  readonly #resultsByCall = new Map<string, InternedState>();
+  readonly #valuesByState = new Map<InternedState, CrdtValue>();
+  readonly #latestCalls: (readonly [method: CrdtMethod, args: string, resultJson: string])[] = [];
+  #totalJsonLength = 0;
 
   /** @param load loads a fresh copy of the student's file. Earlier copies may stop working then */
   constructor(type: CrdtType, load: () => CrdtCaller) {
-    this.type = type;
-    this.load = load;
-    this.caller = load();
+    this.#type = type;
+    this.#load = load;
+    this.#caller = load();
   }
 
   start(): InternedState {
-    return this.cachedCall('start', 'start', () => '[]');
+    return this.#cachedCall('start', 'start', () => '[]');
   }
 
   edit(state: InternedState, action: CrdtAction, nodeName: string): InternedState {
     const otherArgs = `${JSON.stringify(action)},"${nodeName}"`;
-    return this.cachedCall(`${state.id} ${otherArgs}`, 'edit', () => `[${state.json},${otherArgs}]`);
+    return this.#cachedCall(`${state.id} ${otherArgs}`, 'edit', () => `[${state.json},${otherArgs}]`);
   }
 
   merge(mine: InternedState, theirs: InternedState): InternedState {
-    return this.cachedCall(`${mine.id} ${theirs.id}`, 'merge', () => `[${mine.json},${theirs.json}]`);
+    return this.#cachedCall(`${mine.id} ${theirs.id}`, 'merge', () => `[${mine.json},${theirs.json}]`);
   }
 
   value(state: InternedState): CrdtValue {
-    const cachedValue = this.valuesByState.get(state);
+    const cachedValue = this.#valuesByState.get(state);
     if (cachedValue !== undefined) return cachedValue;
     const args = `[${state.json}]`;
-    const { json } = this.cachedCall(`${state.id}`, 'value', () => args);
+    const { json } = this.#cachedCall(`${state.id}`, 'value', () => args);
     try {
       if (json.length > MAX_VALUE_LENGTH) throw new Mistake('Your value returned far more than anybody has written.');
-      const value = checkedValue(this.type, JSON.parse(json));
-      this.valuesByState.set(state, value);
+      const value = checkedValue(this.#type, JSON.parse(json));
+      this.#valuesByState.set(state, value);
       return value;
     } catch (error) {
       throw new FailedCall('value', args, error);
@@ -100,38 +100,38 @@ export class CheckedCrdt {
    * result differs. This object can't be used afterwards.
    */
   assertNoHiddenState(): void {
-    const calls = this.latestCalls.toReversed();
-    for (const call of calls) this.assertSameResult(this.caller, ...call);
-    const freshCaller = this.load();
-    for (const call of calls) this.assertSameResult(freshCaller, ...call);
+    const calls = this.#latestCalls.toReversed();
+    for (const call of calls) this.#assertSameResult(this.#caller, ...call);
+    const freshCaller = this.#load();
+    for (const call of calls) this.#assertSameResult(freshCaller, ...call);
   }
 
   /** @param key identifies the call: it's made of the ids of its states, and its other arguments */
-  private cachedCall(key: string, method: CrdtMethod, argsOf: () => string): InternedState {
-    const cachedResult = this.resultsByCall.get(key);
+  #cachedCall(key: string, method: CrdtMethod, argsOf: () => string): InternedState {
+    const cachedResult = this.#resultsByCall.get(key);
     if (cachedResult) return cachedResult;
-    if ((this.resultsByCall.size + 1) % CALLS_PER_COPY === 0) this.caller = this.load();
+    if ((this.#resultsByCall.size + 1) % CALLS_PER_COPY === 0) this.#caller = this.#load();
     const args = argsOf();
-    const json = this.call(this.caller, method, args);
-    if (this.resultsByCall.size < REPEATED_CALLS) this.assertSameResult(this.caller, method, args, json);
-    if (this.latestCalls.push([method, args, json]) > REPEATED_CALLS) this.latestCalls.shift();
-    const state = this.statesByJson.get(json) ?? this.newState(method, args, json);
-    this.resultsByCall.set(key, state);
+    const json = this.#call(this.#caller, method, args);
+    if (this.#resultsByCall.size < REPEATED_CALLS) this.#assertSameResult(this.#caller, method, args, json);
+    if (this.#latestCalls.push([method, args, json]) > REPEATED_CALLS) this.#latestCalls.shift();
+    const state = this.#statesByJson.get(json) ?? this.#newState(method, args, json);
+    this.#resultsByCall.set(key, state);
     return state;
   }
 
-  private newState(method: CrdtMethod, args: string, json: string): InternedState {
-    this.totalJsonLength += json.length;
-    if (this.totalJsonLength > MAX_TOTAL_JSON_LENGTH)
+  #newState(method: CrdtMethod, args: string, json: string): InternedState {
+    this.#totalJsonLength += json.length;
+    if (this.#totalJsonLength > MAX_TOTAL_JSON_LENGTH)
       throw new FailedCall(method, args, new Mistake('Your states are far too large for so few edits.'));
-    const state = { id: this.statesByJson.size, json };
-    this.statesByJson.set(json, state);
+    const state = { id: this.#statesByJson.size, json };
+    this.#statesByJson.set(json, state);
     return state;
   }
 
-  private call(caller: CrdtCaller, method: CrdtMethod, args: string): string {
+  #call(caller: CrdtCaller, method: CrdtMethod, args: string): string {
     try {
-      const reply = caller(this.type, method, args);
+      const reply = caller(this.#type, method, args);
       if ('mistake' in reply) throw new Mistake(reply.mistake);
       return reply.json;
     } catch (error) {
@@ -139,8 +139,8 @@ export class CheckedCrdt {
     }
   }
 
-  private assertSameResult(caller: CrdtCaller, method: CrdtMethod, args: string, json: string): void {
-    if (this.call(caller, method, args) === json) return;
+  #assertSameResult(caller: CrdtCaller, method: CrdtMethod, args: string, json: string): void {
+    if (this.#call(caller, method, args) === json) return;
     const message = `Your ${method} returned two different results for the same arguments. Is there a variable outside the state? Other nodes never get that, so keep everything in the state.`;
     throw new FailedCall(method, args, new Mistake(message));
   }

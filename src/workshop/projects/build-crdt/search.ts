@@ -119,16 +119,16 @@ class CrdtSearch {
   runCount = 0;
   /** The event that is being played, with the run before it. It explains an error that the student's code throws. */
   currentEvent: CrdtRun['last'] = null;
-  private readonly crdt: CheckedCrdt;
+  readonly #crdt: CheckedCrdt;
 
   constructor(crdt: CheckedCrdt) {
-    this.crdt = crdt;
+    this.#crdt = crdt;
   }
 
   /** Plays every run of up to `depth` events. Of equivalent runs (the same `runKeyOf`), only one is continued. */
   playShortRuns(specifications: readonly Specification[], depth: number): FailedRun | null {
-    let runs = specifications.map((specification) => emptyRun(this.crdt, specification));
-    const violation = violationIn(this.crdt, runs[0]!);
+    let runs = specifications.map((specification) => emptyRun(this.#crdt, specification));
+    const violation = violationIn(this.#crdt, runs[0]!);
     if (violation) return { run: runs[0]!, violation };
     const seenKeys = new Map(runs.map((run) => [run.specification, new Set([runKeyOf(run)])]));
     for (let length = 1; length <= depth; length++) {
@@ -137,7 +137,7 @@ class CrdtSearch {
         const keys = seenKeys.get(runBefore.specification)!;
         for (const event of possibleEvents(runBefore)) {
           this.runCount += 1;
-          const { run, violation } = this.play(runBefore, event);
+          const { run, violation } = this.#play(runBefore, event);
           if (violation) return { run, violation };
           if (length === depth) continue;
           const key = runKeyOf(run);
@@ -156,28 +156,25 @@ class CrdtSearch {
       this.runCount += 1;
       const specification = specifications[nth % specifications.length]!;
       const draws = randomDraws(random);
-      const failedRun = this.playDraws(specification, draws);
-      if (failedRun) return this.shrink(specification, draws, failedRun);
+      const failedRun = this.#playDraws(specification, draws);
+      if (failedRun) return this.#shrink(specification, draws, failedRun);
     }
     return null;
   }
 
-  private play(
-    runBefore: CrdtRun,
-    event: RunEvent,
-  ): { readonly run: CrdtRun; readonly violation: LawViolation | null } {
+  #play(runBefore: CrdtRun, event: RunEvent): { readonly run: CrdtRun; readonly violation: LawViolation | null } {
     this.currentEvent = { runBefore, event };
-    const run = applyEvent(this.crdt, runBefore, event);
-    return { run, violation: violationIn(this.crdt, run) };
+    const run = applyEvent(this.#crdt, runBefore, event);
+    return { run, violation: violationIn(this.#crdt, run) };
   }
 
-  private playDraws(specification: Specification, draws: readonly EventDraw[]): FailedRun | null {
-    let runBefore = emptyRun(this.crdt, specification);
+  #playDraws(specification: Specification, draws: readonly EventDraw[]): FailedRun | null {
+    let runBefore = emptyRun(this.#crdt, specification);
     for (const { editingNode, fraction } of draws) {
       const events = editingNode === null ? MESSAGE_EVENTS : possibleEdits(runBefore, editingNode);
       const event = events[Math.floor(fraction * events.length)];
       if (!event) continue;
-      const { run, violation } = this.play(runBefore, event);
+      const { run, violation } = this.#play(runBefore, event);
       if (violation) return { run, violation };
       runBefore = run;
     }
@@ -185,12 +182,12 @@ class CrdtSearch {
   }
 
   /** Leaves out events for as long as something still breaks. */
-  private shrink(specification: Specification, draws: readonly EventDraw[], failedRun: FailedRun): FailedRun {
+  #shrink(specification: Specification, draws: readonly EventDraw[], failedRun: FailedRun): FailedRun {
     for (const chunkLength of [8, 4, 2, 1])
       for (let chunkStart = draws.length - chunkLength; chunkStart >= 0; chunkStart--) {
         const fewerDraws = draws.toSpliced(chunkStart, chunkLength);
-        const smallerFailedRun = this.playDraws(specification, fewerDraws);
-        if (smallerFailedRun) return this.shrink(specification, fewerDraws, smallerFailedRun);
+        const smallerFailedRun = this.#playDraws(specification, fewerDraws);
+        if (smallerFailedRun) return this.#shrink(specification, fewerDraws, smallerFailedRun);
       }
     return failedRun;
   }

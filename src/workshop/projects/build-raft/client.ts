@@ -26,15 +26,15 @@ const RETRY_DELAY_MS: Milliseconds = 50;
 export class RaftClients {
   /** Once this is true, no client starts another command. */
   areStopped = false;
-  private readonly group: SimulatedGroup;
-  private readonly random: Random;
-  private readonly commandCounts = new Map<NodeId, number>();
+  readonly #group: SimulatedGroup;
+  readonly #random: Random;
+  readonly #commandCounts = new Map<NodeId, number>();
   /** How many clients have been created so far. It makes their ids unique. */
-  private clientCount = 0;
+  #clientCount = 0;
 
   constructor(group: SimulatedGroup, random: Random) {
-    this.group = group;
-    this.random = random;
+    this.#group = group;
+    this.#random = random;
   }
 
   /**
@@ -44,11 +44,11 @@ export class RaftClients {
   flood(node: SimulatedNode, count: number): void {
     if (this.areStopped || node.state !== 'up') return;
     for (let i = 0; i < count; i++) {
-      const number = (this.commandCounts.get(node.id) ?? 0) + 1;
-      this.commandCounts.set(node.id, number);
-      this.clientCount += 1;
+      const number = (this.#commandCounts.get(node.id) ?? 0) + 1;
+      this.#commandCounts.set(node.id, number);
+      this.#clientCount += 1;
       const command: Command = {
-        client: `${node.id}.${this.clientCount}`,
+        client: `${node.id}.${this.#clientCount}`,
         number,
         does: 'put',
         key: UNREAD_KEY,
@@ -60,9 +60,10 @@ export class RaftClients {
 
   /** Call it whenever a node has started or restarted. */
   startClient(node: SimulatedNode): void {
-    const { group, commandCounts } = this;
-    const random = this.random.fork(`${node.id} ${(this.clientCount += 1)}`);
-    const clientId = `${node.id}.${this.clientCount}`;
+    const group = this.#group;
+    const commandCounts = this.#commandCounts;
+    const random = this.#random.fork(`${node.id} ${(this.#clientCount += 1)}`);
+    const clientId = `${node.id}.${this.#clientCount}`;
     const pick = <T>(items: readonly T[]) => items[random.below(items.length)]!;
     // A timer that waits while the node is paused, and is dropped if it crashes.
     const after = (ms: Milliseconds, callback: () => void) => group.time.after(ms, node.inThisIncarnation(callback));

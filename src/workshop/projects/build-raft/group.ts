@@ -71,8 +71,8 @@ export class SimulatedGroup {
   injectsNoMoreFaults = false;
   readonly options: GroupOptions;
   /** For each blocked link, how many faults block it. */
-  private readonly blockCounts = new Map<string, number>();
-  private readonly randomByLink: { readonly [purpose in 'fault' | 'latency' | 'lateness']: RandomByLabel };
+  readonly #blockCounts = new Map<string, number>();
+  readonly #randomByLink: { readonly [purpose in 'fault' | 'latency' | 'lateness']: RandomByLabel };
 
   constructor(options: GroupOptions) {
     const { random, size } = options;
@@ -80,7 +80,7 @@ export class SimulatedGroup {
     // Each link has its own generators, so a message that is lost on one link changes nothing on the others. The labels
     // seed the generators, so renaming them would change every run.
     const perLink = (label: string) => new RandomByLabel(random.fork(label));
-    this.randomByLink = { fault: perLink('luck'), latency: perLink('speed'), lateness: perLink('lateness') };
+    this.#randomByLink = { fault: perLink('luck'), latency: perLink('speed'), lateness: perLink('lateness') };
     // An id is made from ten bytes. These ids are the same in every run.
     this.ids = Array.from({ length: size }, (_, i) => makeNodeId(Uint8Array.from({ length: 10 }, () => i + 1)));
     this.nodes = this.ids.map((id) => new SimulatedNode(id, this, random.fork(`node ${id}`)));
@@ -97,18 +97,18 @@ export class SimulatedGroup {
   /** Drops all messages on these links for `forMs`. @returns a function that unblocks them earlier */
   block(links: readonly (readonly [from: NodeId, to: NodeId])[], forMs: Milliseconds): () => void {
     const keys = links.map(([from, to]) => linkKeyOf(from, to));
-    for (const key of keys) this.blockCounts.set(key, (this.blockCounts.get(key) ?? 0) + 1);
-    this.recordCuts();
+    for (const key of keys) this.#blockCounts.set(key, (this.#blockCounts.get(key) ?? 0) + 1);
+    this.#recordCuts();
     let isUnblocked = false;
     const unblock = () => {
       if (isUnblocked) return;
       isUnblocked = true;
       for (const key of keys) {
-        const remainingBlocks = (this.blockCounts.get(key) ?? 0) - 1;
-        if (remainingBlocks > 0) this.blockCounts.set(key, remainingBlocks);
-        else this.blockCounts.delete(key);
+        const remainingBlocks = (this.#blockCounts.get(key) ?? 0) - 1;
+        if (remainingBlocks > 0) this.#blockCounts.set(key, remainingBlocks);
+        else this.#blockCounts.delete(key);
       }
-      this.recordCuts();
+      this.#recordCuts();
     };
     this.time.after(forMs, unblock);
     return unblock;
@@ -116,25 +116,25 @@ export class SimulatedGroup {
 
   heal(): void {
     this.injectsNoMoreFaults = true;
-    this.blockCounts.clear();
-    this.recordCuts();
+    this.#blockCounts.clear();
+    this.#recordCuts();
     for (const node of this.nodes) {
       node.resume();
       node.start();
     }
   }
 
-  private recordCuts(): void {
-    this.cutHistory.push({ at: this.time.now(), links: new Set(this.blockCounts.keys()) });
+  #recordCuts(): void {
+    this.cutHistory.push({ at: this.time.now(), links: new Set(this.#blockCounts.keys()) });
   }
 
   /** Delivers a message after a random delay, or loses it. `deliver` returns false if the receiver is down. */
   transmit(from: NodeId, to: NodeId, type: RaftMessage['type'], isYes: boolean | null, deliver: () => boolean): void {
     const { lossShare, lateShare, messageFaults } = this.options;
     const link = linkKeyOf(from, to);
-    const faultDraw = this.randomByLink.fault.next(link);
-    const latencyDraw = this.randomByLink.latency.next(link);
-    const latenessDraw = this.randomByLink.lateness.next(link);
+    const faultDraw = this.#randomByLink.fault.next(link);
+    const latencyDraw = this.#randomByLink.latency.next(link);
+    const latenessDraw = this.#randomByLink.lateness.next(link);
     const now = this.time.now();
     const number = this.messages.length;
     const message: RaftMessage = { number, from, to, type, isYes, sentAt: now, arrivesAt: null };
@@ -143,25 +143,25 @@ export class SimulatedGroup {
     // With `deliver`, a person asks what would have happened if this message had arrived. So it must neither be late,
     // nor be lost on its way.
     const isDeliveryForced = faults.some((fault) => fault.do === 'deliver');
-    const isLost = this.blockCounts.has(link) || (!this.injectsNoMoreFaults && faultDraw < lossShare);
+    const isLost = this.#blockCounts.has(link) || (!this.injectsNoMoreFaults && faultDraw < lossShare);
     const isLate = !isDeliveryForced && !this.injectsNoMoreFaults && faultDraw < lossShare + lateShare;
     // When the message would arrive without any fault.
     const intactArrival = now + MIN_LATENCY_MS + LATENCY_SPREAD_MS * latencyDraw;
     const arrivals = isLost ? [] : [isLate ? intactArrival + MAX_EXTRA_DELAY_MS * latenessDraw ** 2 : intactArrival];
-    this.injectAt('sender', from, faults);
+    this.#injectAt('sender', from, faults);
     // The person's faults may drop, delay or repeat the arrival. None of these links is a reliable stream.
     for (const at of arrivalsWithFaults(faults, { arrivals, intactArrival, isStream: false }))
       this.time.at(at, () => {
         // The link may have been cut in the meantime.
-        const hasArrived = (isDeliveryForced || !this.blockCounts.has(link)) && deliver();
+        const hasArrived = (isDeliveryForced || !this.#blockCounts.has(link)) && deliver();
         if (!hasArrived || message.arrivesAt !== null) return;
         message.arrivesAt = at;
-        this.injectAt('receiver', to, faults);
+        this.#injectAt('receiver', to, faults);
       });
   }
 
   /** Crashes or pauses one end of a message if its faults say so, once the node has finished its step. */
-  private injectAt(end: 'sender' | 'receiver', id: NodeId, faults: readonly MessageAction[]): void {
+  #injectAt(end: 'sender' | 'receiver', id: NodeId, faults: readonly MessageAction[]): void {
     // Nearly all messages have no faults, and grading carries very many.
     if (faults.length === 0) return;
     const node = this.node(id);
@@ -185,46 +185,48 @@ interface DiskWrite {
 export class SimulatedNode {
   readonly id: NodeId;
   state: 'up' | 'paused' | 'down' = 'down';
-  private readonly group: SimulatedGroup;
-  private readonly random: Random;
+  readonly #group: SimulatedGroup;
+  readonly #random: Random;
   /** How often the node has started. */
-  private incarnation = 0;
-  private handlers: Player = {};
+  #incarnation = 0;
+  #handlers: Player = {};
   /** The disk's states after each recent write, oldest first. The first one is durable. */
-  private writes: DiskWrite[] = [{ durableAt: 0, state: {} }];
+  #writes: DiskWrite[] = [{ durableAt: 0, state: {} }];
   /** The callbacks that wait until the node is no longer paused. */
-  private backlog: (() => void)[] = [];
-  private requestCount = 0;
-  private readonly openRequests = new Map<number, OnAnswer>();
+  #backlog: (() => void)[] = [];
+  #requestCount = 0;
+  readonly #openRequests = new Map<number, OnAnswer>();
 
   constructor(id: NodeId, group: SimulatedGroup, random: Random) {
     this.id = id;
-    this.group = group;
-    this.random = random;
+    this.#group = group;
+    this.#random = random;
   }
 
   start(): void {
     if (this.state !== 'down') return;
-    const { group, incarnation } = this;
+    const group = this.#group;
+    const incarnation = this.#incarnation;
     this.state = 'up';
-    this.incarnation += 1;
+    this.#incarnation += 1;
     if (incarnation > 0) group.options.record(this.id, { kind: 'restarts' });
-    this.handlers = group.options.raft(this.createHost());
-    this.handlers.start?.();
+    this.#handlers = group.options.raft(this.#createHost());
+    this.#handlers.start?.();
     group.options.onStart(this);
   }
 
   /** The node forgets everything but its disk. Writes that aren't durable yet may be lost, too. */
   crash(forMs: Milliseconds): void {
     if (this.state === 'down') return;
-    const { group, writes } = this;
+    const group = this.#group;
+    const writes = this.#writes;
     this.state = 'down';
-    this.backlog = [];
-    this.openRequests.clear();
+    this.#backlog = [];
+    this.#openRequests.clear();
     const durableCount = writes.filter(({ durableAt }) => durableAt <= group.time.now()).length;
     // The disk keeps the last durable write, or any later one.
-    const { state } = writes[durableCount - 1 + this.random.below(writes.length - durableCount + 1)]!;
-    this.writes = [{ durableAt: 0, state }];
+    const { state } = writes[durableCount - 1 + this.#random.below(writes.length - durableCount + 1)]!;
+    this.#writes = [{ durableAt: 0, state }];
     group.options.record(this.id, { kind: 'crashes' });
     group.time.after(forMs, () => this.start());
   }
@@ -232,15 +234,15 @@ export class SimulatedNode {
   pause(forMs: Milliseconds): void {
     if (this.state !== 'up') return;
     this.state = 'paused';
-    this.group.options.record(this.id, { kind: 'pauses' });
-    this.group.time.after(forMs, () => this.resume());
+    this.#group.options.record(this.id, { kind: 'pauses' });
+    this.#group.time.after(forMs, () => this.resume());
   }
 
   resume(): void {
     if (this.state !== 'paused') return;
     this.state = 'up';
-    this.group.options.record(this.id, { kind: 'resumes' });
-    for (const callback of this.backlog.splice(0)) this.inThisIncarnation(callback)();
+    this.#group.options.record(this.id, { kind: 'resumes' });
+    for (const callback of this.#backlog.splice(0)) this.inThisIncarnation(callback)();
   }
 
   /** Sends a request to a node, which may be this one. `onAnswer` is called at most once. */
@@ -250,17 +252,18 @@ export class SimulatedNode {
     body: Messages[M][0],
     onAnswer: (answer: Messages[M][1]) => void,
   ): void {
-    const { group, id } = this;
-    const requestId = (this.requestCount += 1);
-    this.openRequests.set(requestId, onAnswer as OnAnswer);
-    const [incarnation, receiver, line] = [this.incarnation, group.node(to), group.options.currentSourceLine()];
+    const { id } = this;
+    const group = this.#group;
+    const requestId = (this.#requestCount += 1);
+    this.#openRequests.set(requestId, onAnswer as OnAnswer);
+    const [incarnation, receiver, line] = [this.#incarnation, group.node(to), group.options.currentSourceLine()];
     const askedAt = group.time.now();
     // Returns false if this node has crashed since it asked.
     const receiveReply = (answer: Messages[M][1]) => {
-      if (incarnation !== this.incarnation || this.state === 'down') return false;
+      if (incarnation !== this.#incarnation || this.state === 'down') return false;
       this.inThisIncarnation(() => {
-        const onReply = this.openRequests.get(requestId);
-        this.openRequests.delete(requestId);
+        const onReply = this.#openRequests.get(requestId);
+        this.#openRequests.delete(requestId);
         if (onReply && type === 'append' && !(answer as Messages['append'][1]).yes)
           group.options.record(id, {
             kind: 'is refused',
@@ -272,64 +275,67 @@ export class SimulatedNode {
       })();
       return true;
     };
-    if (to === id) return void group.time.after(0, () => receiver.receiveRequest(id, type, body, receiveReply));
-    this.whenDurable(() => {
+    if (to === id) return void group.time.after(0, () => receiver.#receiveRequest(id, type, body, receiveReply));
+    this.#whenDurable(() => {
       if (type === 'vote') group.options.record(id, { kind: 'votes', term: (body as Vote).term, candidate: id }, line);
       if (type === 'append') group.options.record(id, { kind: 'leads', to, ...(body as Append) }, line);
-      group.transmit(id, to, type, /* isYes */ null, () => receiver.receiveRequest(id, type, body, receiveReply));
+      group.transmit(id, to, type, /* isYes */ null, () => receiver.#receiveRequest(id, type, body, receiveReply));
     });
   }
 
   /** @returns false if the node is down */
-  private receiveRequest<M extends keyof Messages>(
+  #receiveRequest<M extends keyof Messages>(
     from: NodeId,
     type: M,
     body: Messages[M][0],
     reply: (answer: Messages[M][1]) => boolean,
   ): boolean {
     if (this.state === 'down') return false;
-    const { group, id } = this;
+    const { id } = this;
+    const group = this.#group;
     const answer = (result: Messages[M][1]) => {
       const line = group.options.currentSourceLine();
       if (from === id) return void reply(result);
-      this.whenDurable(() => {
+      this.#whenDurable(() => {
         const isYes = 'yes' in result ? result.yes : result.done;
         if (type === 'vote' && isYes)
           group.options.record(id, { kind: 'votes', term: (body as Vote).term, candidate: from }, line);
         group.transmit(id, from, `${type}-answer`, isYes, () => reply(result));
       });
     };
-    this.inThisIncarnation(() => this.handlers[type]?.(from, copyOfBody(body) as never, answer))();
+    this.inThisIncarnation(() => this.#handlers[type]?.(from, copyOfBody(body) as never, answer))();
     return true;
   }
 
   /** Wraps a callback, which then waits for the end of a pause, and is dropped after a crash. */
   inThisIncarnation(callback: () => void): () => void {
-    const { incarnation } = this;
+    const incarnation = this.#incarnation;
     return () => {
-      if (incarnation !== this.incarnation || this.state === 'down') return;
-      if (this.state === 'paused') this.backlog.push(callback);
+      if (incarnation !== this.#incarnation || this.state === 'down') return;
+      if (this.state === 'paused') this.#backlog.push(callback);
       else callback();
     };
   }
 
   /** Calls `send` once everything that the node has persisted so far is durable, unless it crashes first. */
-  private whenDurable(send: () => void): void {
-    const { incarnation } = this;
-    const { time } = this.group;
-    const { durableAt } = this.writes.at(-1)!;
+  #whenDurable(send: () => void): void {
+    const incarnation = this.#incarnation;
+    const { time } = this.#group;
+    const { durableAt } = this.#writes.at(-1)!;
     if (durableAt <= time.now()) send();
     else
       time.at(durableAt, () => {
-        if (incarnation === this.incarnation && this.state !== 'down') send();
+        if (incarnation === this.#incarnation && this.state !== 'down') send();
       });
   }
 
   /** The host is the Raft's only access to time, randomness, the disk and the network. */
-  private createHost(): Host {
-    const { group, id, random } = this;
+  #createHost(): Host {
+    const { id } = this;
+    const group = this.#group;
+    const random = this.#random;
     const { ids, time, options } = group;
-    const persisted = copyOfPersisted(this.writes.at(-1)!.state);
+    const persisted = copyOfPersisted(this.#writes.at(-1)!.state);
     return {
       self: id,
       group: ids,
@@ -353,12 +359,12 @@ export class SimulatedNode {
         };
       },
       persist: (changes) => {
-        const { durableAt: previousDurableAt, state } = this.writes.at(-1)!;
+        const { durableAt: previousDurableAt, state } = this.#writes.at(-1)!;
         const newState = { ...state, ...changes, ...(changes.log && { log: [...changes.log] }) };
         Object.assign(persisted, changes);
         const durableAt = Math.max(previousDurableAt, time.now() + MAX_WRITE_MS * random.next());
-        this.writes = [
-          ...this.writes.filter((_, i, all) => (all[i + 1]?.durableAt ?? Infinity) > time.now()),
+        this.#writes = [
+          ...this.#writes.filter((_, i, all) => (all[i + 1]?.durableAt ?? Infinity) > time.now()),
           { durableAt, state: newState },
         ];
         if (changes.log) options.record(id, { kind: 'saves', log: newState.log! }, options.currentSourceLine());

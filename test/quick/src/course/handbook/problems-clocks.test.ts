@@ -113,7 +113,7 @@ class Warehouse {
   stock: number;
   recordedStock: number | null = null;
   recordedIncoming = 0;
-  private hasMarker = false;
+  #hasMarker = false;
 
   constructor(stock: number) {
     this.stock = stock;
@@ -132,12 +132,12 @@ class Warehouse {
 
   receive(message: number | 'marker'): void {
     if (message === 'marker') {
-      this.hasMarker = true;
+      this.#hasMarker = true;
       this.record();
       return;
     }
     this.stock += message;
-    if (this.recordedStock !== null && !this.hasMarker) this.recordedIncoming += message;
+    if (this.recordedStock !== null && !this.#hasMarker) this.recordedIncoming += message;
   }
 }
 

@@ -26,12 +26,12 @@ export class RigNode implements TransportListener {
   readonly heard: HeardFrame[] = [];
   /** The same in words, and with changes of links: '#7 at 50', 'down at 3: cut'. */
   eventLog: string[] = [];
-  private readonly layer: Layer;
-  private readonly time: VirtualTime;
+  readonly #layer: Layer;
+  readonly #time: VirtualTime;
 
   constructor(id: NodeId, layer: Layer, network: MemoryNetwork, time: VirtualTime, seed: string) {
-    this.layer = layer;
-    this.time = time;
+    this.#layer = layer;
+    this.#time = time;
     this.bare = network.transport(id);
     this.ruled = new RuledTransport(this.bare, time, new Random(seed).fork(id));
     this[layer].start(this);
@@ -46,21 +46,21 @@ export class RigNode implements TransportListener {
   }
 
   send(to: RigNode, number: number, lane: Lane = 'stream', bytes = 100): SendOutcome {
-    return this[this.layer].send(to.id, numbered(number, bytes), lane);
+    return this[this.#layer].send(to.id, numbered(number, bytes), lane);
   }
 
   receive(from: NodeId, bytes: Uint8Array, lane: Lane): void {
-    const at = this.time.now();
+    const at = this.#time.now();
     this.heard.push({ at, from, bytes, lane });
     this.eventLog.push(`#${numberIn(bytes)} at ${at}`);
   }
 
   up(): void {
-    this.eventLog.push(`up at ${this.time.now()}`);
+    this.eventLog.push(`up at ${this.#time.now()}`);
   }
 
   down(_id: NodeId, reason: string): void {
-    this.eventLog.push(`down at ${this.time.now()}: ${reason}`);
+    this.eventLog.push(`down at ${this.#time.now()}: ${reason}`);
   }
 }
 
@@ -77,7 +77,7 @@ export class Rig {
   readonly time = new VirtualTime();
   readonly network: MemoryNetwork;
   readonly nodes: readonly [RigNode, RigNode, ...RigNode[]];
-  private version = 0;
+  #version = 0;
 
   constructor(
     count: number,
@@ -103,7 +103,7 @@ export class Rig {
 
   /** Sets the rules of the network itself. */
   setRules(...rules: LinkRule[]): void {
-    this.network.setRules({ version: ++this.version, rules });
+    this.network.setRules({ version: ++this.#version, rules });
   }
 
   /** Gives a room's state to the `ruled` transports of these nodes. By default, of all. */

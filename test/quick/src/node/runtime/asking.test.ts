@@ -20,7 +20,7 @@ class Room {
   lose = 0;
   readonly sent: string[] = [];
   readonly heard = new Map<NodeId, number>();
-  private readonly nodes = new Map<NodeId, Asking<Message>>();
+  readonly #nodes = new Map<NodeId, Asking<Message>>();
 
   add(self: NodeId): Asking<Message> {
     const asking = new Asking<Message>({
@@ -29,15 +29,15 @@ class Room {
       send: (to, id, message) => {
         this.sent.push(message.text);
         if (this.lose-- > 0) return;
-        this.time.after(DELAY_MS, () => this.arrived(self, to, id, message));
+        this.time.after(DELAY_MS, () => this.#arrived(self, to, id, message));
       },
     });
-    this.nodes.set(self, asking);
+    this.#nodes.set(self, asking);
     return asking;
   }
 
-  private arrived(from: NodeId, to: NodeId, id: string, message: Message): void {
-    const asking = this.nodes.get(to);
+  #arrived(from: NodeId, to: NodeId, id: string, message: Message): void {
+    const asking = this.#nodes.get(to);
     if (message.isAnswer) return asking?.receiveReply(from, id, message.type, message);
     asking?.onRequest(from, id, (answer) => {
       const count = (this.heard.get(to) ?? 0) + 1;

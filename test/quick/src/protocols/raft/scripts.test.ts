@@ -34,32 +34,32 @@ const FOLDER = new URL('testdata/', import.meta.url);
 const NAMES = 'ABCDEFG';
 
 class Script {
-  private cluster!: StoreCluster;
+  #cluster!: StoreCluster;
   /** The nodes' indexes, in the order of their names. A has the lowest id. */
-  private indexes: readonly number[] = [];
+  #indexes: readonly number[] = [];
   /** Results of calls that the script hasn't shown yet. */
-  private results: string[] = [];
-  private choices = DEFAULT_OPTIONS;
-  private shownEvents = 0;
-  private shownMessages = 0;
+  #results: string[] = [];
+  #choices = DEFAULT_OPTIONS;
+  #shownEvents = 0;
+  #shownMessages = 0;
 
   /** @returns what has happened */
   run(command: string, [first = '', ...rest]: readonly string[]): string[] {
-    const { cluster } = this;
-    const indexes = [first, ...rest].map((name) => this.indexes[NAMES.indexOf(name)]!);
+    const cluster = this.#cluster;
+    const indexes = [first, ...rest].map((name) => this.#indexes[NAMES.indexOf(name)]!);
     const index = indexes[0]!;
     const [key = '', value = ''] = rest;
     const show = (result: unknown) =>
-      void this.results.push(`${first}: ${command} ${key} gives ${JSON.stringify(result)}`);
+      void this.#results.push(`${first}: ${command} ${key} gives ${JSON.stringify(result)}`);
     const whenConfigured = (act: (store: Store) => void) =>
       step(cluster, index, (store) => store.elections.whenConfigured(() => act(store)));
     const commands: Record<string, () => unknown> = {
       nodes: () => {
         const nodes = Number(first);
-        this.cluster = tracedCluster({ nodes, seed: 1, maxWriteMs: 1, delay: () => DELAY_MS, protocols: addStore });
-        this.indexes = idsOf(this.cluster)
+        this.#cluster = tracedCluster({ nodes, seed: 1, maxWriteMs: 1, delay: () => DELAY_MS, protocols: addStore });
+        this.#indexes = idsOf(this.#cluster)
           .sort()
-          .map((id) => indexOf(this.cluster, id));
+          .map((id) => indexOf(this.#cluster, id));
       },
       wait: () => cluster.time.runFor(1_000 * Number(first)),
       put: () => whenConfigured(({ kv }) => kv.put(key, value, show)),
@@ -71,9 +71,9 @@ class Script {
       heal: () => cluster.setRules([]),
       're-elect': () => {
         const by = { id: idOf(cluster, index), incarnation: at(cluster, index).kv.host.incarnation };
-        this.choose({ election: { algorithm: 'raft', epoch: (this.choices.election?.epoch ?? 0) + 1, by } });
+        this.#choose({ election: { algorithm: 'raft', epoch: (this.#choices.election?.epoch ?? 0) + 1, by } });
       },
-      'slow-motion': () => this.choose({ electionSlowness: Number(first) }),
+      'slow-motion': () => this.#choose({ electionSlowness: Number(first) }),
       remove: () => {
         for (const each of indexes) cluster.members[each]!.crash();
         announceRemoval(cluster);
@@ -81,35 +81,35 @@ class Script {
     };
     if (!Object.hasOwn(commands, command)) throw new Error(`There is no command ‘${command}’.`);
     commands[command]!();
-    return command === 'wait' ? this.news() : [];
+    return command === 'wait' ? this.#news() : [];
   }
 
   /** As the teacher does. */
-  private choose(some: Partial<ProtocolOptions>): void {
-    this.choices = { ...this.choices, ...some };
-    for (const index of runningOf(this.cluster))
-      step(this.cluster, index, ({ elections }) => elections.setOptions(this.choices));
+  #choose(some: Partial<ProtocolOptions>): void {
+    this.#choices = { ...this.#choices, ...some };
+    for (const index of runningOf(this.#cluster))
+      step(this.#cluster, index, ({ elections }) => elections.setOptions(this.#choices));
   }
 
-  private news(): string[] {
-    const { cluster } = this;
+  #news(): string[] {
+    const cluster = this.#cluster;
     const nodesBySentence = new Map<string, string>();
-    for (const event of eventsOf(cluster).slice(this.shownEvents)) {
-      const sentence = this.sentenceOf(event);
+    for (const event of eventsOf(cluster).slice(this.#shownEvents)) {
+      const sentence = this.#sentenceOf(event);
       if (sentence !== null)
-        nodesBySentence.set(sentence, (nodesBySentence.get(sentence) ?? '') + this.nameOf(event.node));
+        nodesBySentence.set(sentence, (nodesBySentence.get(sentence) ?? '') + this.#nameOf(event.node));
     }
     const lines = [...nodesBySentence].map(([sentence, nodes]) => `${[...nodes].sort().join(' ')}: ${sentence}`);
-    lines.push(...this.results.splice(0), `${sendsOf(cluster).length - this.shownMessages} messages`);
-    this.shownEvents = eventsOf(cluster).length;
-    this.shownMessages = sendsOf(cluster).length;
+    lines.push(...this.#results.splice(0), `${sendsOf(cluster).length - this.#shownMessages} messages`);
+    this.#shownEvents = eventsOf(cluster).length;
+    this.#shownMessages = sendsOf(cluster).length;
     return lines;
   }
 
-  private sentenceOf(event: TraceEvent): string | null {
+  #sentenceOf(event: TraceEvent): string | null {
     if (event.type !== 'annotation') return null;
     const { kind, detail } = event;
-    const nameOf = (id: unknown) => this.nameOf(id as NodeId);
+    const nameOf = (id: unknown) => this.#nameOf(id as NodeId);
     if (kind === 'election') return `enters epoch ${detail['epoch']}, which ${nameOf(detail['by'])} is to lead`;
     if (kind === 'members')
       return `is one of the members ${String(detail['voters']).split(' ').map(nameOf).sort().join(' ')}`;
@@ -119,8 +119,8 @@ class Script {
     return leader === null ? null : `is ${role} of ${nameOf(leader)} in term ${term}`;
   }
 
-  private nameOf(id: NodeId): string {
-    return NAMES[this.indexes.indexOf(indexOf(this.cluster, id))]!;
+  #nameOf(id: NodeId): string {
+    return NAMES[this.#indexes.indexOf(indexOf(this.#cluster, id))]!;
   }
 }
 
