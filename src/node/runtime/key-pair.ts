@@ -1,6 +1,6 @@
-import { hashes, Point, utils, verify } from '@noble/ed25519';
+import { getPublicKey, hashes, sign, verify } from '@noble/ed25519';
 import { sha512 } from '@noble/hashes/sha2.js';
-import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { makeNodeId, type NodeId } from '../vocabulary.ts';
 
 /** Ed25519 keys and signatures. Every node has a key pair, and its id is derived from the public key. */
@@ -23,28 +23,7 @@ export interface Ed25519 {
  * on which signatures are valid: it follows ZIP 215, which defines every edge case, so all nodes agree. A page may try
  * a faster implementation first (`client/platform/wasm/fast-signatures.ts`).
  */
-export const portableEd25519: Ed25519 = { getPublicKey: (secretKey) => expandKey(secretKey).pointBytes, sign, verify };
-
-const expandedKeys = new WeakMap<Uint8Array, ReturnType<typeof utils.getExtendedPublicKey>>();
-
-/** The signing scalar, the nonce prefix and the public key that follow from a secret key. */
-function expandKey(secretKey: Uint8Array) {
-  const key = expandedKeys.get(secretKey) ?? utils.getExtendedPublicKey(secretKey);
-  expandedKeys.set(secretKey, key);
-  return key;
-}
-
-/** RFC 8032, section 5.1.6. The library's own `sign` derives the public key each time, which doubles its cost. */
-function sign(message: Uint8Array, secretKey: Uint8Array): Uint8Array {
-  const { prefix, scalar, pointBytes } = expandKey(secretKey);
-  const order = Point.CURVE().n;
-  const hashToScalar = (...parts: Uint8Array[]) =>
-    BigInt(`0x${bytesToHex(sha512(concatBytes(...parts)).reverse())}`) % order;
-  const nonce = hashToScalar(prefix, message);
-  const commitment = Point.BASE.multiply(nonce).toBytes();
-  const response = (nonce + hashToScalar(commitment, pointBytes, message) * scalar) % order;
-  return concatBytes(commitment, hexToBytes(response.toString(16).padStart(64, '0')).reverse());
-}
+export const portableEd25519: Ed25519 = { getPublicKey, sign, verify };
 
 export class KeyPair {
   readonly publicKey: Uint8Array;
