@@ -5,13 +5,8 @@ import { boardProtocolOf } from '#src/protocols/board/board.ts';
 import type { BoardMessage, WireEdit, EditBatch } from '#src/protocols/board/messages.ts';
 import { encodeSpans } from '#src/protocols/merge/effect.ts';
 import type { EngineName, MergeEngine } from '#src/protocols/merge/engine.ts';
-import {
-  editIdOf,
-  parseReplicaKey,
-  replicaKeyOf,
-  type ReplicaKey,
-  type VersionVector,
-} from '#src/protocols/merge/edit.ts';
+import { editIdOf } from '#src/protocols/merge/edit.ts';
+import { parseReplicaKey, replicaKeyOf, type ReplicaKey, type VersionVector } from '#src/node/replica.ts';
 import { splitIntoMessages } from '#src/protocols/gossip/messages.ts';
 import { encodedBytes } from '#src/node/wire/frame.ts';
 import { Node } from '#src/node/runtime/node.ts';

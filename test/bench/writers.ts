@@ -2,14 +2,8 @@ import * as automerge from '@automerge/automerge';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
 import { BOARD_ENGINES, type EngineName, type EngineOperation } from '#src/protocols/merge/engine.ts';
-import {
-  replicaKeyOf,
-  MAX_ERASED_LENGTH,
-  MAX_TYPED_LENGTH,
-  type BoardAction,
-  type Edit,
-  type ReplicaKey,
-} from '#src/protocols/merge/edit.ts';
+import { MAX_ERASED_LENGTH, MAX_TYPED_LENGTH, type BoardAction, type Edit } from '#src/protocols/merge/edit.ts';
+import { replicaKeyOf, type ReplicaKey } from '#src/node/replica.ts';
 import type { Host } from '#src/node/runtime/host.ts';
 import { Board } from '#src/protocols/board/board.ts';
 import type { BoardMessage, EditBatch } from '#src/protocols/board/messages.ts';

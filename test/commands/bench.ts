@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Bar, Row, Section } from '../bench/section.ts';
 import { runCommand, UsageError, parseWholeNumber } from '#cli/usage.ts';
-import { MAX_EDITS } from '#src/protocols/merge/edit.ts';
+import { MAX_EDITS } from '#src/node/replica.ts';
 
 /** Every `*.bench.ts` is a section, and prints a table. The exit code is 1 if a bar was missed. */
 

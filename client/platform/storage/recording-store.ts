@@ -1,6 +1,6 @@
 import type { Face } from '#src/node/faces.ts';
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import type { Tick } from '#src/node/clocks/vector-clock.ts';
+import type { Tick } from '#src/node/clocks/event-clock.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
 
 /**

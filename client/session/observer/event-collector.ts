@@ -2,7 +2,7 @@
 // node's trace events, divides one budget of events per second among the nodes, and corrects the events' times to this
 // machine's clock. Any node may be hostile, so everything is bounded.
 
-import { MAX_VECTOR_ENTRIES, type Tick } from '#src/node/clocks/vector-clock.ts';
+import { MAX_VECTOR_ENTRIES, type Tick } from '#src/node/clocks/event-clock.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { ObservedClock } from '#src/node/trace/observed-clock.ts';
 import { MAX_RECORDED_EVENTS, Recorder } from '#src/node/trace/recorder.ts';

@@ -1,5 +1,5 @@
 import type { Face } from '#src/node/faces.ts';
-import type { Tick } from '#src/node/clocks/vector-clock.ts';
+import type { Tick } from '#src/node/clocks/event-clock.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { LeftOutCounts } from '#src/node/trace/metrics.ts';

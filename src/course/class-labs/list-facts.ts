@@ -8,17 +8,11 @@ import {
 } from '../../lesson/lab-kit/class-play.ts';
 import { counted } from '../../lesson/lab-kit/wording.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
-import {
-  type Edit,
-  editIdOf,
-  fieldKindOf,
-  hasSeenEdit,
-  mergeSeen,
-  type ReplicaKey,
-  replicaKeyOf,
-} from '../../protocols/merge/edit.ts';
+import { type Edit, editIdOf, fieldKindOf, hasSeenEdit } from '../../protocols/merge/edit.ts';
+import { merge } from '../../node/clocks/vector-clock.ts';
+import { type ReplicaKey, replicaKeyOf } from '../../node/replica.ts';
 import { editsIn } from '../../protocols/merge/engine.ts';
-import { compareTimestamps } from '../../protocols/merge/last-write-wins.ts';
+import { compareByWallClock } from '../../protocols/merge/last-write-wins.ts';
 import type { ClassRound, Side } from '../../room/activity/class-round.ts';
 import type { AuthoredText } from '../../room/hidden.ts';
 import { phraseOf, thingEdits } from './edits.ts';
@@ -101,7 +95,7 @@ function* mergedThingsOf(round: ClassRound, seen: ClassSeen): Generator<void, Me
 
   function* listOfSide(side: Side) {
     const known = new Map<ReplicaKey, number>();
-    for (const edit of edits) if (sideOfEdit(edit) === side && !seen.wasUnplugged(edit)) mergeSeen(known, edit.seen);
+    for (const edit of edits) if (sideOfEdit(edit) === side && !seen.wasUnplugged(edit)) merge(known, edit.seen);
     // No edit crosses the wall, whatever an author claims to have seen.
     const ofSide = records.filter(({ edit }) => sideOfEdit(edit) === side && hasSeenEdit(known, edit));
     return editsIn(yield* lastWriteWinsOf(ofSide), 'list', key);
@@ -118,14 +112,12 @@ function* mergedThingsOf(round: ClassRound, seen: ClassSeen): Generator<void, Me
       ? 'lost'
       : 'overwritten';
   };
-  return edits
-    .toSorted((a, b) => compareTimestamps({ edit: a, hybridTime: null }, { edit: b, hybridTime: null }))
-    .map((edit) => ({
-      ...phraseOf(edit),
-      side: sideOfEdit(edit),
-      wasUnplugged: seen.wasUnplugged(edit),
-      wallClockMs: edit.wallClockMs,
-      at: seen.madeAt(edit),
-      fate: fateOf(edit),
-    }));
+  return edits.toSorted(compareByWallClock).map((edit) => ({
+    ...phraseOf(edit),
+    side: sideOfEdit(edit),
+    wasUnplugged: seen.wasUnplugged(edit),
+    wallClockMs: edit.wallClockMs,
+    at: seen.madeAt(edit),
+    fate: fateOf(edit),
+  }));
 }

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../node/trace/event.ts';
-import type { Tick } from '../../node/clocks/vector-clock.ts';
+import type { Tick } from '../../node/clocks/event-clock.ts';
 import { tickOf } from '../../node/trace/node-history.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { type ChangedFiles, parseChangedFiles } from '../../room/activity/changed-files.ts';

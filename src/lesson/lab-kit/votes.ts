@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Tick } from '../../node/clocks/vector-clock.ts';
+import type { Tick } from '../../node/clocks/event-clock.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
 import { tickOf } from '../../node/trace/node-history.ts';

@@ -1,4 +1,5 @@
-import { type BoardAction, hasSeenAll, hasSeenEdit } from '../../protocols/merge/edit.ts';
+import { type BoardAction, hasSeenEdit } from '../../protocols/merge/edit.ts';
+import { hasSeenAll } from '../../node/clocks/vector-clock.ts';
 import type { EngineFactory } from '../../protocols/merge/engines.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { TraceIndex } from '../../node/trace/trace-index.ts';

@@ -1,7 +1,8 @@
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { WatchedLog } from '../../protocols/board/watched-log.ts';
-import { hasSeenEdit, parseReplicaKey, type VersionVector, type Edit } from '../../protocols/merge/edit.ts';
+import { hasSeenEdit, type Edit } from '../../protocols/merge/edit.ts';
+import { parseReplicaKey, type VersionVector } from '../../node/replica.ts';
 import { boardsOf } from './class-boards.ts';
 import { isRunning, type ObservedNode } from './observed.ts';
 import type { ClassRound } from '../../room/activity/class-round.ts';

@@ -1,118 +1,50 @@
-import type { Incarnation, NodeId } from '../vocabulary.ts';
-import { MAX_KNOWN_NODES } from '../room-size.ts';
-
 /**
- * Vector clocks (Fidge, 1988; Mattern, 1989) of bounded size, for nodes that restart. Each start of a node begins a new
- * incarnation, counted from 1.
+ * Vector clocks (Fidge, 1988; Mattern, 1989) tell whether one event can have influenced another, without any time of day.
+ *
+ * A clock has a count for each node: how many of that node's events have been seen. An event is stamped with a copy of
+ * its node's clock. In the live class, the events are the edits of the board:
+ *
+ *     Ada adds a cake.              tick:   {Ada: 1}
+ *     Ben gets the cake.            merge:  {Ada: 1}
+ *     Ben adds a bike.              tick:   {Ada: 1, Ben: 1}   The cake happened before the bike.
+ *     Cem, cut off, adds a tent.    tick:   {Cem: 1}           The tent is concurrent with both.
+ *
+ * Getting an edit isn't an event of its own here, so a merge isn't followed by a tick. A vector clock that only counts
+ * edits is also called a version vector.
  */
 
-/**
- * One node's entry in a vector clock: its incarnation and that incarnation's count of events, packed into one number.
- * Each incarnation has a range of its own, so the entry rises over restarts, even if the node has lost its disk.
- */
-export type Tick = number;
+/** A node without an entry counts as 0. */
+export type VectorClock<Id> = ReadonlyMap<Id, number>;
 
-/**
- * The size of an incarnation's range. It's a power of ten, so that people can read 3000000017 as 'incarnation 4, event
- * 17'. At a thousand events a second, it lasts for eleven days.
- */
-export const TICKS_PER_INCARNATION = 1_000_000_000;
-
-/** The highest incarnation that is allowed. Its ticks are still below 2^53, so JavaScript counts them exactly. */
-export const MAX_INCARNATION = 9_000_000;
-
-/** An incarnation's tick before its first event. */
-export function baseTickOf(incarnation: Incarnation): Tick {
-  return (incarnation - 1) * TICKS_PER_INCARNATION;
-}
-
-/** The latest tick of each node that an event knew of. Missing nodes count as 0. */
-export type Vector = ReadonlyMap<NodeId, Tick>;
-
-/** A `Vector` as two parallel arrays, which is how messages carry it. */
-export interface VectorEntries {
-  readonly ids: readonly NodeId[];
-  readonly ticks: readonly Tick[];
-}
-
-/** How two events are ordered. `concurrent`: neither can have known of the other. */
 export type CausalOrder = 'before' | 'after' | 'equal' | 'concurrent';
 
-/** The most entries that are accepted in a received vector: more than the largest room has nodes. */
-export const MAX_VECTOR_ENTRIES = MAX_KNOWN_NODES;
+/** Counts a new event of the node `self`, and returns that event's number. */
+export function tick<Id>(clock: Map<Id, number>, self: Id): number {
+  const count = (clock.get(self) ?? 0) + 1;
+  clock.set(self, count);
+  return count;
+}
+
+/** Adds all that `other` has seen to `clock`: each entry becomes the higher of the two. */
+export function merge<Id>(clock: Map<Id, number>, other: VectorClock<Id>): void {
+  for (const [id, count] of other) clock.set(id, Math.max(count, clock.get(id) ?? 0));
+}
+
+/** Whether no entry of `clock` is lower than that of `other`. */
+export function hasSeenAll<Id>(clock: VectorClock<Id>, other: VectorClock<Id>): boolean {
+  for (const [id, count] of other) if ((clock.get(id) ?? 0) < count) return false;
+  return true;
+}
 
 /**
- * The most entries that a node's own clock keeps: enough for an ordinary class, or for a node's neighbours in a large
- * one, and few enough that a ping still fits one packet. The missing entries can be worked out from the clocks of the
- * nodes in between (Fowler and Zwaenepoel, 1990), as `trace/causality.ts` does.
+ * `a` happened before `b` if `b` has seen all that `a` has, and more. If each has seen something that the other hasn't,
+ * they're concurrent: neither can have influenced the other, whichever was earlier by the time of day.
  */
-export const MAX_CLOCK_ENTRIES = 32;
-
-export class VectorClock {
-  readonly #self: NodeId;
-  readonly #ticks: Map<NodeId, Tick>;
-  /** A cache of `ticks` as an object. Null until `toJson` needs it, and again whenever an entry is added or evicted. */
-  #json: { [node: string]: Tick } | null = null;
-
-  constructor(self: NodeId, incarnation: Incarnation) {
-    this.#self = self;
-    this.#ticks = new Map([[self, baseTickOf(incarnation)]]);
-  }
-
-  /** The clock's own map, not a copy: it changes with every event. */
-  get now(): Vector {
-    return this.#ticks;
-  }
-
-  get entries(): VectorEntries {
-    return { ids: [...this.#ticks.keys()], ticks: [...this.#ticks.values()] };
-  }
-
-  get ownEntry(): VectorEntries {
-    return { ids: [this.#self], ticks: [this.#ticks.get(this.#self)!] };
-  }
-
-  /** A copy for a trace event. Copies of one cached object share their shape, so they're small and quickly made. */
-  toJson(): { [node: string]: Tick } {
-    this.#json ??= Object.fromEntries(this.#ticks);
-    return { ...this.#json };
-  }
-
-  tick(): void {
-    this.#set(this.#self, this.#ticks.get(this.#self)! + 1);
-  }
-
-  /**
-   * Merges a message's vector. A full clock makes room for the sender by evicting the node that it has heard from least
-   * recently.
-   */
-  receive(from: NodeId, vector: VectorEntries): void {
-    const ticks = this.#ticks;
-    const self = this.#self;
-    const tick = Math.max(ticks.get(from) ?? 0, vector.ticks[vector.ids.indexOf(from)] ?? 0);
-    this.merge(vector);
-    if (ticks.size < MAX_CLOCK_ENTRIES || from === self || tick === 0) return;
-    // The map is in order of insertion, so deleting and setting the sender's entry makes it the most recent.
-    if (!ticks.delete(from)) ticks.delete([...ticks.keys()].find((id) => id !== self)!);
-    this.#set(from, tick);
-  }
-
-  /**
-   * Takes the maximum of each entry, and adds new entries while there's room. This node's own entry is skipped, because
-   * only a damaged vector has a higher one.
-   */
-  merge({ ids, ticks }: VectorEntries): void {
-    for (let i = 0; i < ids.length; i++) {
-      const id = ids[i]!;
-      const current = this.#ticks.get(id);
-      if (id === this.#self || ticks[i]! <= (current ?? 0)) continue;
-      if (current !== undefined || this.#ticks.size < MAX_CLOCK_ENTRIES) this.#set(id, ticks[i]!);
-    }
-  }
-
-  #set(id: NodeId, tick: Tick): void {
-    this.#ticks.set(id, tick);
-    if (this.#json?.[id] === undefined) this.#json = null;
-    else this.#json[id] = tick;
-  }
+export function compare<Id>(a: VectorClock<Id>, b: VectorClock<Id>): CausalOrder {
+  const aHasSeenB = hasSeenAll(a, b);
+  const bHasSeenA = hasSeenAll(b, a);
+  if (aHasSeenB && bHasSeenA) return 'equal';
+  if (bHasSeenA) return 'before';
+  if (aHasSeenB) return 'after';
+  return 'concurrent';
 }

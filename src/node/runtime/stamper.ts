@@ -1,5 +1,5 @@
 import { LamportClock } from '../clocks/lamport-clock.ts';
-import { type Tick, VectorClock, type VectorEntries } from '../clocks/vector-clock.ts';
+import { type Tick, EventClock, type VectorEntries } from '../clocks/event-clock.ts';
 import type { EventBody } from '../trace/event.ts';
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import type { Environment } from './environment.ts';
@@ -16,13 +16,13 @@ export interface ClockReadings {
 export class Stamper {
   readonly #environment: Environment;
   readonly #lamportClock = new LamportClock();
-  readonly #vectorClock: VectorClock;
+  readonly #vectorClock: EventClock;
   /** How many events the node has had since it started. */
   #sequence = 0;
 
   constructor(environment: Environment) {
     this.#environment = environment;
-    this.#vectorClock = new VectorClock(environment.transport.self, environment.incarnation);
+    this.#vectorClock = new EventClock(environment.transport.self, environment.incarnation);
   }
 
   /** False if tracing is off, so that callers needn't build events. */

@@ -1,4 +1,5 @@
-import type { CausalOrder, Tick } from '../clocks/vector-clock.ts';
+import type { Tick } from '../clocks/event-clock.ts';
+import type { CausalOrder } from '../clocks/vector-clock.ts';
 import type { NodeId } from '../vocabulary.ts';
 import type { TraceEvent } from './event.ts';
 import { MessageMatcher, type ReceiveEvent, type SendEvent } from './messages.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION, MAX_VECTOR_ENTRIES, TICKS_PER_INCARNATION } from '../clocks/vector-clock.ts';
+import { MAX_INCARNATION, MAX_VECTOR_ENTRIES, TICKS_PER_INCARNATION } from '../clocks/event-clock.ts';
 import { NODE_ID_PATTERN, type NodeId } from '../vocabulary.ts';
 import { type AppliedFaults, DROP_REASONS, type TraceEvent } from './event.ts';
 

@@ -1,4 +1,4 @@
-import { baseTickOf, type Tick } from '../clocks/vector-clock.ts';
+import { baseTickOf, type Tick } from '../clocks/event-clock.ts';
 import { firstIndexWhere } from './by-time.ts';
 import type { TraceEvent } from './event.ts';
 

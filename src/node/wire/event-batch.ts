@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { baseTickOf, MAX_VECTOR_ENTRIES } from '../clocks/vector-clock.ts';
+import { baseTickOf, MAX_VECTOR_ENTRIES } from '../clocks/event-clock.ts';
 import { eventSchema, isVectorEntry } from '../trace/event-schema.ts';
 import type { EventBody, TraceEvent } from '../trace/event.ts';
 import { MAX_COUNTED_PROTOCOLS, type LeftOutCounts } from '../trace/metrics.ts';

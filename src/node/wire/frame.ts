@@ -1,5 +1,5 @@
 import { Decoder, Encoder } from '@msgpack/msgpack';
-import { MAX_INCARNATION, MAX_VECTOR_ENTRIES, type Tick, type VectorEntries } from '../clocks/vector-clock.ts';
+import { MAX_INCARNATION, MAX_VECTOR_ENTRIES, type Tick, type VectorEntries } from '../clocks/event-clock.ts';
 import type { DropReason } from '../trace/event.ts';
 import { type Incarnation, isNodeId, NODE_ID_LENGTH, type NodeId, type RoomCode } from '../vocabulary.ts';
 import { MAX_FRAME_BYTES } from './lane.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { faceSchema } from '../faces.ts';
-import { MAX_INCARNATION } from '../clocks/vector-clock.ts';
+import { MAX_INCARNATION } from '../clocks/event-clock.ts';
 import { isNodeId, type NodeId, ROOM_CODE_PATTERN, type RoomCode } from '../vocabulary.ts';
 import { MAX_ROOM_CAPACITY } from '../room-size.ts';
 import {

@@ -1,17 +1,16 @@
 import * as v from 'valibot';
 import { integerBetween } from '../../node/wire/bounds.ts';
+import { editIdOf, type Edit } from '../merge/edit.ts';
 import {
-  editIdOf,
   replicaKeyOf,
   MAX_EDITS,
   MAX_REPLICAS,
   parseReplicaKey,
   replicaSchema,
-  type Edit,
   type Replica,
   type ReplicaKey,
   type VersionVector,
-} from '../merge/edit.ts';
+} from '../../node/replica.ts';
 import type { AnnotationDetail } from '../../node/trace/state-annotations.ts';
 import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { NodeId } from '../../node/vocabulary.ts';

@@ -3,7 +3,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeBody } from '../../node/wire/frame.ts';
 import { MAX_BATCH_ITEMS } from '../gossip/messages.ts';
 import { HASH_BYTES, type BatchHead, type BoardMessageOf, type EditBatch } from './messages.ts';
-import { replicaKeyOf, type Replica, type ReplicaKey } from '../merge/edit.ts';
+import { replicaKeyOf, type Replica, type ReplicaKey } from '../../node/replica.ts';
 
 /**
  * The shared board's edits travel in batches: consecutive edits of one author (a `Replica`: one incarnation of a node),

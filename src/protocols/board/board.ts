@@ -30,18 +30,20 @@ import {
   EditRefused,
   editIdOf,
   isRemoval,
+  type BoardAction,
+  type Edit,
+  type EditId,
+} from '../merge/edit.ts';
+import {
   replicaKeyOf,
   MAX_EDITS,
   MAX_REPLICAS,
   MAX_WRITING_INCARNATION,
   parseReplicaKey,
-  type BoardAction,
-  type Edit,
-  type EditId,
   type Replica,
   type ReplicaKey,
   type VersionVector,
-} from '../merge/edit.ts';
+} from '../../node/replica.ts';
 import { chainEndsOf, copyOf, headOf, isSameBytes, type BatchLog, signedTextOf } from './batches.ts';
 import { type IsSigned, SignedLog } from './signed-log.ts';
 import { EarlyBatches, type DecodedBatch } from './early-batches.ts';

@@ -6,16 +6,16 @@ import { encodeBody } from '../../node/wire/frame.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { headSchema, decodeEdit, type EditCount, type WireEdit, type BatchHead } from './messages.ts';
 import { decoderOf } from '../merge/engine.ts';
+import type { Edit } from '../merge/edit.ts';
+import { merge } from '../../node/clocks/vector-clock.ts';
 import {
-  type Edit,
-  mergeSeen,
   replicaKeyOf,
   MAX_EDITS,
   MAX_REPLICAS,
   type Replica,
   type ReplicaKey,
   type VersionVector,
-} from '../merge/edit.ts';
+} from '../../node/replica.ts';
 import type { EditRecord } from '../merge/comparison/ledger.ts';
 import type { Fork } from './batches.ts';
 
@@ -87,7 +87,7 @@ export class EditLog {
     const past = new Map<ReplicaKey, number>();
     for (const [key, count] of counts) {
       const edits = this.#editsByAuthor.get(key) ?? [];
-      if (count > (past.get(key) ?? 0)) mergeSeen(past, edits[Math.min(count, edits.length) - 1]?.seen);
+      if (count > (past.get(key) ?? 0)) merge(past, edits[Math.min(count, edits.length) - 1]?.seen ?? new Map());
     }
     return past;
   }

@@ -10,7 +10,8 @@ import { nameSchema } from '../../node/wire/signaling-messages.ts';
 import { effectSchema } from '../merge/effect.ts';
 import { BOARD_ENGINES, decoderOf } from '../merge/engine.ts';
 import { escaped, mapStrings, unescaped } from '../merge/escaping.ts';
-import { actionSchema, MAX_EDITS, MAX_REPLICAS, replicaSchema, type Replica } from '../merge/edit.ts';
+import { actionSchema } from '../merge/edit.ts';
+import { MAX_EDITS, MAX_REPLICAS, replicaSchema, type Replica } from '../../node/replica.ts';
 
 /**
  * The messages of the shared board, a document that all nodes edit, and the form in which an edit is sent and stored.

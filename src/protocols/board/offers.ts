@@ -1,4 +1,4 @@
-import type { Tick } from '../../node/clocks/vector-clock.ts';
+import type { Tick } from '../../node/clocks/event-clock.ts';
 import { MAX_TRACKED_NODES } from '../../node/trace/metrics.ts';
 import { tickOf } from '../../node/trace/node-history.ts';
 import type { Annotation } from '../../node/trace/trace-index.ts';

@@ -1,7 +1,7 @@
 import type { Cancel, Host } from '../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { MAX_BATCH_ITEMS } from '../gossip/messages.ts';
-import { replicaKeyOf, type Replica, type ReplicaKey } from '../merge/edit.ts';
+import { replicaKeyOf, type Replica, type ReplicaKey } from '../../node/replica.ts';
 import type { BoardMessage, BoardMessageOf } from './messages.ts';
 
 /** How long a node waits for an edit that it has asked for: far longer than a round trip on a busy Wi-Fi. */

@@ -1,12 +1,6 @@
 import type { Milliseconds } from '../../node/vocabulary.ts';
-import {
-  type EditId,
-  editIdOf,
-  MAX_REPLICAS,
-  replicaKeyOf,
-  type ReplicaKey,
-  type VersionVector,
-} from '../merge/edit.ts';
+import { type EditId, editIdOf } from '../merge/edit.ts';
+import { MAX_REPLICAS, replicaKeyOf, type ReplicaKey, type VersionVector } from '../../node/replica.ts';
 import type { BoardAnnotation } from './annotations.ts';
 
 /**

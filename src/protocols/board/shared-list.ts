@@ -1,13 +1,5 @@
 import type { NodeId } from '../../node/vocabulary.ts';
-import {
-  type BoardAction,
-  type Edit,
-  type EditId,
-  editIdOf,
-  MAX_POSITION,
-  parseReplicaKey,
-  type VersionVector,
-} from '../merge/edit.ts';
+import { type BoardAction, type Edit, type EditId, editIdOf, MAX_POSITION } from '../merge/edit.ts';
 import { editsIn, type EngineOperation, type MergeEngine } from '../merge/engine.ts';
 import type { EngineFactory } from '../merge/engines.ts';
 import { GuardedEngine } from '../merge/guarded-engine.ts';
@@ -95,16 +87,6 @@ export function thingOf(edit: Edit): ListThing | null {
 
 export const thingsIn = (records: readonly { readonly edit: Edit }[]): ListThing[] =>
   records.flatMap(({ edit }) => thingOf(edit) ?? []);
-
-/** A version vector as pages show it, with one count for all incarnations of a node. */
-export function vectorByNode(seen: VersionVector): { [id: NodeId]: number } {
-  const counts: { [id: NodeId]: number } = {};
-  for (const [key, count] of seen) {
-    const { node } = parseReplicaKey(key);
-    counts[node] = (counts[node] ?? 0) + count;
-  }
-  return counts;
-}
 
 /** The ids of the things in an engine's replica, in its order. */
 export const replicaOf = (engine: MergeEngine): ReadonlySet<EditId> => editsIn(engine, 'list', LIST_KEY);

@@ -1,4 +1,4 @@
-import { MAX_EDITS, MAX_REPLICAS, replicaKeyOf, type Replica, type ReplicaKey } from '../merge/edit.ts';
+import { MAX_EDITS, MAX_REPLICAS, replicaKeyOf, type Replica, type ReplicaKey } from '../../node/replica.ts';
 import { BatchLog, headOf, isFork, isSameBytes, type Fork } from './batches.ts';
 import { EditLog } from './log.ts';
 import type { BatchHead, EditBatch, WireEdit } from './messages.ts';

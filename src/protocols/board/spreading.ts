@@ -4,7 +4,7 @@ import { EagerLinks, type BroadcastPath } from '../gossip/eager-links.ts';
 import { splitIntoMessages, MAX_BATCH_ITEMS, MAX_HOPS } from '../gossip/messages.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { BoardMessage, EditCount, BoardMessageOf, PushedBatch, EditBatch } from './messages.ts';
-import { MAX_REPLICAS, replicaKeyOf, type Replica, type ReplicaKey } from '../merge/edit.ts';
+import { MAX_REPLICAS, replicaKeyOf, type Replica, type ReplicaKey } from '../../node/replica.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 
 /**

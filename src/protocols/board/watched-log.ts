@@ -1,12 +1,6 @@
 import type { NodeId } from '../../node/vocabulary.ts';
-import {
-  type Edit,
-  fieldIdOf,
-  parseReplicaKey,
-  replicaKeyOf,
-  type ReplicaKey,
-  type VersionVector,
-} from '../merge/edit.ts';
+import { type Edit, fieldIdOf } from '../merge/edit.ts';
+import { parseReplicaKey, replicaKeyOf, type ReplicaKey, type VersionVector } from '../../node/replica.ts';
 import { OBSERVED_NODE_LIMITS } from './annotations.ts';
 import { chainEndsOf, copyOf, isSameBytes } from './batches.ts';
 import { MAX_BOARD_BYTES } from './log.ts';

@@ -1,4 +1,6 @@
-import { type Edit, editIdOf, mergeSeen, parseReplicaKey, type ReplicaKey, type VersionVector } from '../merge/edit.ts';
+import { type Edit, editIdOf } from '../merge/edit.ts';
+import { merge } from '../../node/clocks/vector-clock.ts';
+import { parseReplicaKey, type ReplicaKey, type VersionVector } from '../../node/replica.ts';
 import { MAX_TRACKED_NODES } from '../../node/trace/metrics.ts';
 import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
@@ -116,7 +118,7 @@ export class WatchedBoard {
     const reports = nodes.flatMap((node) => this.#reportOf(node, time) ?? []);
     if (reports.length >= MIN_GROUP_FOR_TWO_WORDS) return this.log.signed.edits.causalPastOf(seenByTwo(reports));
     const seen = new Map<ReplicaKey, number>();
-    for (const report of reports) mergeSeen(seen, versionVectorOf(report));
+    for (const report of reports) merge(seen, versionVectorOf(report));
     return this.log.signed.edits.causalPastOf(seen);
   }
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { TICKS_PER_INCARNATION } from '../../node/clocks/vector-clock.ts';
+import { TICKS_PER_INCARNATION } from '../../node/clocks/event-clock.ts';
 import { arrayUpTo } from '../../node/wire/bounds.ts';
 import { bytesUpTo, MAX_PROOF_BYTES, payloadSchema } from '../../node/wire/schema.ts';
 import { MAX_ROOM_CAPACITY, MAX_KNOWN_NODES } from '../../node/room-size.ts';

@@ -1,4 +1,4 @@
-import { MAX_INCARNATION } from '../../node/clocks/vector-clock.ts';
+import { MAX_INCARNATION } from '../../node/clocks/event-clock.ts';
 import type { Incarnation, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 import {

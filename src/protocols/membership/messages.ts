@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION } from '../../node/clocks/vector-clock.ts';
+import { MAX_INCARNATION } from '../../node/clocks/event-clock.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { bytesUpTo, MAX_PROOF_BYTES } from '../../node/wire/schema.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';

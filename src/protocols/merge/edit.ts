@@ -1,7 +1,13 @@
 import * as v from 'valibot';
 import { integerBetween } from '../../node/wire/bounds.ts';
-import { isNodeId, type Incarnation, type Milliseconds, type NodeId } from '../../node/vocabulary.ts';
-import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
+import {
+  MAX_WRITING_INCARNATION,
+  type Replica,
+  type ReplicaKey,
+  replicaKeyOf,
+  type VersionVector,
+} from '../../node/replica.ts';
+import { isNodeId, type Milliseconds } from '../../node/vocabulary.ts';
 
 /**
  * The edits of the shared board, which is the class's replicated document, with their ids and their limits. An edit is
@@ -9,25 +15,10 @@ import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
  * timestamp'. Each engine (a way of merging, such as last write wins or Yjs) makes its own operation from it.
  */
 
-/**
- * An author of edits: one incarnation of a node, from a start to the next crash or reload. Its edits are numbered from
- * 1 and delivered in order, so a count says which of them a node has.
- */
-export interface Replica {
-  readonly node: NodeId;
-  readonly incarnation: Incarnation;
-}
-
 declare const brand: unique symbol;
-
-/** `node/incarnation` */
-export type ReplicaKey = string & { readonly [brand]: 'ReplicaKey' };
 
 /** `node/incarnation/number` */
 export type EditId = string & { readonly [brand]: 'EditId' };
-
-/** For each replica, how many of its edits have been seen. */
-export type VersionVector = ReadonlyMap<ReplicaKey, number>;
 
 /** A board consists of fields, each named by its kind and its key. So 'title' can be both a text and a counter. */
 export const FIELD_KINDS = ['value', 'counter', 'set', 'text', 'list'] as const;
@@ -42,16 +33,6 @@ export const MAX_TYPED_LENGTH = 1_000;
 export const MAX_POSITION = 100_000;
 /** Keeps the sum of a full board's increments exact in JavaScript. */
 export const MAX_INCREMENT = 1_000_000_000;
-/** The most edits on a board. A class of 30 that edits once a second fills it in an hour. */
-export const MAX_EDITS = 100_000;
-/** The most incarnations that may edit a board: enough for a class of 30 that has reloaded each tab thirty times. */
-export const MAX_REPLICAS = 1_024;
-/**
- * A node's incarnations beyond this one can't write, so one node takes at most a tenth of `MAX_REPLICAS`. The limit is
- * on the incarnation's number, and not on how many incarnations have written, because every node must decide alike,
- * whatever the order in which edits reach it.
- */
-export const MAX_WRITING_INCARNATION = 100;
 
 const keySchema = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_KEY_LENGTH));
 const itemSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_VALUE_LENGTH));
@@ -131,24 +112,15 @@ export interface Edit {
   readonly action: BoardAction;
 }
 
-export function replicaKeyOf({ node, incarnation }: Replica): ReplicaKey {
-  return `${node}/${incarnation}` as ReplicaKey;
-}
-
 export function editIdOf({ author, number }: Pick<Edit, 'author' | 'number'>): EditId {
   return `${replicaKeyOf(author)}/${number}` as EditId;
-}
-
-export function parseReplicaKey(key: ReplicaKey): Replica {
-  const [node, incarnation] = key.split('/');
-  return { node: node as NodeId, incarnation: Number(incarnation) };
 }
 
 export function hasSeenEdit(seen: VersionVector, { author, number }: Pick<Edit, 'author' | 'number'>): boolean {
   return (seen.get(replicaKeyOf(author)) ?? 0) >= number;
 }
 
-/** Whether neither author had seen the other's edit. */
+/** Whether neither author had seen the other's edit. Two entries of their vector clocks are enough to tell. */
 export function areConcurrent(a: Edit, b: Edit): boolean {
   return !hasSeenEdit(a.seen, b) && !hasSeenEdit(b.seen, a);
 }
@@ -161,11 +133,6 @@ export function hasSeenId(seen: VersionVector, id: EditId): boolean {
   const key = replicaKeyIn(id);
   return (seen.get(key) ?? 0) >= Number(id.slice(key.length + 1));
 }
-
-export const replicaSchema = v.object({
-  node: nodeIdSchema,
-  incarnation: integerBetween(1, MAX_WRITING_INCARNATION),
-});
 
 const EDIT_ID_PATTERN = /^([^/]+)\/([1-9]\d{0,15})\/([1-9]\d{0,5})$/;
 
@@ -212,14 +179,4 @@ function whyInvalid(input: unknown, issue: v.BaseIssue<unknown>): string {
     return `A board cannot do ${quotedVerb}. It can: ${Object.keys(KIND_BY_ACTION).join(', ')}.`;
   }
   return ADVICE_BY_PROPERTY.get(String(property)) ?? `A position is a whole number from 0 to ${MAX_POSITION}.`;
-}
-
-/** Raises each count in `seen` to the one in `other`, if that's higher. */
-export function mergeSeen(seen: Map<ReplicaKey, number>, other: VersionVector | undefined): void {
-  for (const [key, count] of other ?? []) seen.set(key, Math.max(count, seen.get(key) ?? 0));
-}
-
-/** Whether `seen` has all the edits that `other` has. */
-export function hasSeenAll(seen: VersionVector, other: VersionVector): boolean {
-  return [...other].every(([key, count]) => count <= (seen.get(key) ?? 0));
 }

@@ -13,9 +13,9 @@ import {
   type EditId,
   fieldId,
   type FieldKind,
-  type Replica,
   type Scalar,
 } from './edit.ts';
+import type { Replica } from '../../node/replica.ts';
 
 /**
  * The contract of a merge engine: one replica of the shared board (the class's replicated document), with one rule for

@@ -1,16 +1,17 @@
-import { compareHybrid, HybridClock } from '../../node/clocks/hybrid.ts';
+import { HybridClock, type HybridTime } from '../../node/clocks/hybrid.ts';
 import type { EngineContext } from './engine.ts';
-import { fieldKindOf, type BoardAction, type EditId, type FieldKind } from './edit.ts';
+import { fieldIdOf, fieldKindOf, type BoardAction, type Edit, type EditId, type FieldKind } from './edit.ts';
+import { compareTimestamps, LwwRegister, type Timestamp } from './lww-register.ts';
 import { WholeValues, type FieldVersion } from './whole-values.ts';
 
 /**
- * Last write wins: each field of the shared board, such as a text or a counter, is one whole value, and keeps the write
- * with the highest timestamp. That's simple, and all replicas agree in the end. The other writes vanish silently, and
- * they aren't always the earlier ones. `lww` stamps writes with the author's wall clock, `lww-hybrid` with a hybrid
- * logical clock.
+ * Last write wins, as a merge engine: each field of the shared board, such as a text or a counter, is one whole value in
+ * a register (`lww-register.ts`). `lww` stamps writes with the author's wall clock, `lww-hybrid` with a hybrid logical
+ * clock.
  */
 export class LastWriteWins extends WholeValues {
   readonly name: 'lww' | 'lww-hybrid';
+  readonly #registersByField = new Map<string, LwwRegister<FieldVersion>>();
 
   constructor(name: 'lww' | 'lww-hybrid', context: EngineContext) {
     // Without a hybrid clock, the edits' wall clock times decide.
@@ -32,15 +33,24 @@ export class LastWriteWins extends WholeValues {
     return kind !== 'value' && kind !== 'set';
   }
 
-  /**
-   * Keeps the latest version of a field, except in a set. There each item is separate, as in Cassandra. An item's
-   * latest removal stays as a tombstone, and keeps out older additions that arrive late. All additions after it stay:
-   * they have the same effect, so none of them should count as lost.
-   */
   protected override survivors(versions: readonly FieldVersion[], incoming: FieldVersion): readonly FieldVersion[] {
-    const sorted = [...versions, incoming].sort(compareTimestamps);
+    const { edit, hybridTime } = incoming;
+    if (fieldKindOf(edit.action) === 'set') return this.#survivorsInSet(versions, incoming);
+    const register = this.#registersByField.get(fieldIdOf(edit.action)) ?? new LwwRegister();
+    this.#registersByField.set(fieldIdOf(edit.action), register);
+    register.write(incoming, timestampOf(edit, hybridTime));
+    return [register.read()!];
+  }
+
+  /**
+   * In a set, each item is separate, as in Cassandra. An item's latest removal stays as a tombstone, and keeps out older
+   * additions that arrive late. All additions after it stay: they have the same effect, so none should count as lost.
+   */
+  #survivorsInSet(versions: readonly FieldVersion[], incoming: FieldVersion): readonly FieldVersion[] {
+    const sorted = [...versions, incoming].sort((a, b) =>
+      compareTimestamps(timestampOf(a.edit, a.hybridTime), timestampOf(b.edit, b.hybridTime)),
+    );
     const { action } = incoming.edit;
-    if (fieldKindOf(action) !== 'set') return sorted.slice(-1);
     const itemVersions = sorted.filter(({ edit }) => itemOf(edit.action) === itemOf(action));
     const tombstoneIndex = itemVersions.findLastIndex(({ edit }) => edit.action.do === 'remove');
     const older = new Set(itemVersions.slice(0, Math.max(0, tombstoneIndex)));
@@ -58,17 +68,10 @@ function itemOf(action: BoardAction): string | null {
   return 'item' in action ? action.item : null;
 }
 
-/** Positive if `a` wins. Node id, incarnation and edit number break ties, so the order of arrival never matters. */
-export function compareTimestamps(
-  a: Pick<FieldVersion, 'hybridTime' | 'edit'>,
-  b: Pick<FieldVersion, 'hybridTime' | 'edit'>,
-): number {
-  const [editA, editB] = [a.edit, b.edit];
-  const byTime = compareHybrid(
-    a.hybridTime ?? { physical: editA.wallClockMs, logical: 0 },
-    b.hybridTime ?? { physical: editB.wallClockMs, logical: 0 },
-  );
-  if (byTime !== 0) return byTime;
-  if (editA.author.node !== editB.author.node) return editA.author.node < editB.author.node ? -1 : 1;
-  return editA.author.incarnation - editB.author.incarnation || editA.number - editB.number;
+/** Without a hybrid time, the author's wall clock decides. */
+export function timestampOf({ author, number, wallClockMs }: Edit, hybridTime: HybridTime | null = null): Timestamp {
+  return { timeMs: hybridTime?.physical ?? wallClockMs, logical: hybridTime?.logical ?? 0, ...author, number };
 }
+
+/** Positive if `a` wins by the wall clocks. */
+export const compareByWallClock = (a: Edit, b: Edit): number => compareTimestamps(timestampOf(a), timestampOf(b));

@@ -13,7 +13,7 @@ import {
 } from './engine.ts';
 import { escaped, unescaped } from './escaping.ts';
 import { fieldIdOf, editIdOf, fieldKindOf, type BoardAction, type Edit, type FieldKind } from './edit.ts';
-import { compareTimestamps, LastWriteWins } from './last-write-wins.ts';
+import { compareByWallClock, LastWriteWins } from './last-write-wins.ts';
 import { applyToPieces, type Piece } from './whole-values.ts';
 
 /** Consecutive letters that one `edit` has typed, from its letter `index` on. `text` is escaped (`escaping.ts`). */
@@ -129,8 +129,7 @@ export class LastWriteWinsByParagraph extends MergeEngine {
     if (writes.some(({ id }) => id && !order.find(id)) || (fresh && !order.hasPlace(fresh.place))) return false;
     const write = (element: SequenceElement | null, spans: readonly Span[]): void => {
       const currentEdit = latestWrites.get(element)?.edit;
-      const wins =
-        !currentEdit || compareTimestamps({ edit, hybridTime: null }, { edit: currentEdit, hybridTime: null }) > 0;
+      const wins = !currentEdit || compareByWallClock(edit, currentEdit) > 0;
       if (wins) latestWrites.set(element, { edit, letters: lettersOf(spans) });
     };
     for (const { id, spans } of writes) write(id && order.find(id)!, spans);

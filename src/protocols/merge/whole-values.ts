@@ -17,13 +17,13 @@ import {
   fieldKindOf,
   hasSeenId,
   MAX_POSITION,
-  MAX_REPLICAS,
   type BoardAction,
   type Edit,
   type EditId,
   type FieldKind,
   type Scalar,
 } from './edit.ts';
+import { MAX_REPLICAS } from '../../node/replica.ts';
 import { Rope } from './rope.ts';
 
 /**

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { MAX_INCARNATION } from '../../node/clocks/vector-clock.ts';
+import { MAX_INCARNATION } from '../../node/clocks/event-clock.ts';
 import { isNodeId, type Json } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 import { isJson, isWellFormed, MAX_JSON_DEPTH } from '../../node/wire/schema.ts';

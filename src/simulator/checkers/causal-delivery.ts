@@ -1,4 +1,4 @@
-import type { Vector } from '../../node/clocks/vector-clock.ts';
+import type { Vector } from '../../node/clocks/event-clock.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 
 /** Checks a history of broadcasts for causal delivery, with vector clocks. */

@@ -1,5 +1,5 @@
 import type * as linearizability from '#src/simulator/checkers/linearizability.ts';
-import type * as vector from '#src/node/clocks/vector-clock.ts';
+import type * as vector from '#src/node/clocks/event-clock.ts';
 import { deliveriesOneWay, scenario, vectorsAgainstTruth } from './checks.ts';
 import { textMutant, mutant, type Mutant } from './mutant.ts';
 
@@ -21,12 +21,12 @@ export const CORE_MUTANTS: readonly Mutant[] = [
   mutant<typeof vector>(
     {
       name: 'vector-forgets-to-merge',
-      module: 'node/clocks/vector-clock.ts',
+      module: 'node/clocks/event-clock.ts',
       caughtBy: vectorsAgainstTruth,
       withFaultsOff: 'caught',
     },
-    ({ VectorClock }) => ({
-      VectorClock: class extends VectorClock {
+    ({ EventClock }) => ({
+      EventClock: class extends EventClock {
         override merge(): void {}
       },
     }),

@@ -14,12 +14,12 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   textMutant(
     {
       name: 'lww-breaks-ties-by-arrival',
-      module: 'protocols/merge/last-write-wins.ts',
+      module: 'protocols/merge/lww-register.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'caught',
     },
-    'if (byTime !== 0) return byTime;',
-    'return byTime;',
+    'compareTimestamps(timestamp, this.#latest.timestamp) > 0',
+    'timestamp.timeMs >= this.#latest.timestamp.timeMs',
   ),
 
   /** Syncs leave out the removals, so removed items come back. */

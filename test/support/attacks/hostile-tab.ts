@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { encode } from '@msgpack/msgpack';
-import type { VectorEntries } from '#src/node/clocks/vector-clock.ts';
+import type { VectorEntries } from '#src/node/clocks/event-clock.ts';
 import { issueTicket, TicketSigner } from '#src/room/identity/tickets.ts';
 import { KeyPair } from '#src/node/runtime/key-pair.ts';
 import type { NodeId, RoomCode } from '#src/node/vocabulary.ts';

@@ -1,13 +1,7 @@
 import { MAX_OPERATION_BYTES } from '#src/protocols/merge/effect.ts';
 import type { EngineContext, MergeEngine, EngineOperation } from '#src/protocols/merge/engine.ts';
-import {
-  editIdOf,
-  replicaKeyOf,
-  hasSeenEdit,
-  type BoardAction,
-  type Edit,
-  type ReplicaKey,
-} from '#src/protocols/merge/edit.ts';
+import { editIdOf, hasSeenEdit, type BoardAction, type Edit } from '#src/protocols/merge/edit.ts';
+import { replicaKeyOf, type ReplicaKey } from '#src/node/replica.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../node-ids.ts';
 

@@ -2,7 +2,7 @@ import { tabDevice } from '#client/session/connection/device.ts';
 import { RoomConnection } from '#client/session/connection/room-connection.ts';
 import { Reporter } from '#client/session/student/reporting/reporter.ts';
 import { type Telemetry, telemetryOf } from '#client/session/student/reporting/telemetry.ts';
-import { MAX_CLOCK_ENTRIES } from '#src/node/clocks/vector-clock.ts';
+import { MAX_CLOCK_ENTRIES } from '#src/node/clocks/event-clock.ts';
 import { ringSuccessors } from '#src/protocols/membership/overlay.ts';
 import { teamLabOf } from '#src/room/lesson.ts';
 import type { EventBody } from '#src/node/trace/event.ts';

@@ -17,9 +17,9 @@ import {
   type ThingName,
   thingNameOf,
   thingsIn,
-  vectorByNode,
 } from '#src/protocols/board/shared-list.ts';
-import { type EditId, editIdOf, EditRefused, replicaKeyOf } from '#src/protocols/merge/edit.ts';
+import { type EditId, editIdOf, EditRefused } from '#src/protocols/merge/edit.ts';
+import { replicaKeyOf, vectorByNode } from '#src/node/replica.ts';
 import type { NodeOptions } from '#src/room/protocol-options.ts';
 import { coalesced } from '../../../platform/time/coalesced.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';

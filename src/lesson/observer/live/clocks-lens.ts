@@ -1,8 +1,8 @@
+import { compare } from '../../../node/clocks/vector-clock.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
-import { vectorByNode } from '../../../protocols/board/shared-list.ts';
-import { hasSeenEdit } from '../../../protocols/merge/edit.ts';
+import { vectorByNode } from '../../../node/replica.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
-import { type Addition, areConcurrent, type LiveFacts, hopTo, waitingAtWalls, wayBack } from './live-facts.ts';
+import { type Addition, type LiveFacts, hopTo, waitingAtWalls, wayBack } from './live-facts.ts';
 import { type LensView, named, SHARED_WORDS, type VectorsPanel } from './live-view.ts';
 
 /** The lens ‘Clocks’ compares the vector clocks of two things, and colours each node by the one that it got first. */
@@ -20,7 +20,7 @@ function pairWith({ additions, partitions }: LiveFacts, followed: Addition): Pai
   const index = additions.findIndex(({ edit }) => edit === followed.edit);
   const isByOther = ({ thing }: Addition) => thing.by !== followed.thing.by;
   const [earlier, later] = [additions.slice(0, index).filter(isByOther), additions.slice(index + 1).filter(isByOther)];
-  const isConcurrent = ({ edit }: Addition) => areConcurrent(edit, followed.edit);
+  const isConcurrent = ({ edit }: Addition) => compare(edit.seen, followed.edit.seen) === 'concurrent';
   const ownSide = partitions.find((ids) => ids.includes(followed.thing.by)) ?? [];
   const concurrent = [...earlier.filter(isConcurrent).reverse(), ...later.filter(isConcurrent)];
   const other =
@@ -41,7 +41,7 @@ export function clocksLens(facts: LiveFacts, followed: Addition | undefined): Le
     { ...a.thing, tone: 'blue' },
     { ...b.thing, tone: 'pink' },
   ] as const;
-  const isOrdered = hasSeenEdit(b.edit.seen, a.edit);
+  const isOrdered = compare(a.edit.seen, b.edit.seen) === 'before';
   const awake = facts.partitions.flat();
   const gotFirst = [0, 1].map((index) => awake.filter((id) => firstAt(facts, id, pair) === index));
   // Ordered things are joined by a chain of messages. Concurrent ones divide the class.
@@ -76,7 +76,7 @@ function whyConcurrent(facts: LiveFacts, [a, b]: Pair): Words {
 function firstAt(facts: LiveFacts, id: NodeId, [a, b]: Pair): number | null {
   const [hasA, hasB] = [facts.has(id, a.edit), facts.has(id, b.edit)];
   if (!hasA || !hasB) return hasA ? 0 : hasB ? 1 : null;
-  if (hasSeenEdit(b.edit.seen, a.edit) || id === a.thing.by) return 0;
+  if (compare(a.edit.seen, b.edit.seen) === 'before' || id === a.thing.by) return 0;
   if (id === b.thing.by) return 1;
   const [ofA, ofB] = [facts.arrivalOf(id, a.edit), facts.arrivalOf(id, b.edit)];
   return ofA && ofB && (ofA.order < ofB.order ? 0 : 1);

@@ -1,7 +1,9 @@
 import type { LoggedEdit } from '../../../protocols/board/log.ts';
 import { appendOnly, replicaOf, thingOf } from '../../../protocols/board/shared-list.ts';
 import { READER_REPLICA, Replay } from '../../../protocols/merge/comparison/replay.ts';
-import { type EditId, hasSeenAll, hasSeenEdit, type VersionVector } from '../../../protocols/merge/edit.ts';
+import { type EditId, hasSeenEdit } from '../../../protocols/merge/edit.ts';
+import { hasSeenAll } from '../../../node/clocks/vector-clock.ts';
+import type { VersionVector } from '../../../node/replica.ts';
 import type { MergeEngine } from '../../../protocols/merge/engine.ts';
 import type { EngineFactory } from '../../../protocols/merge/engines.ts';
 

@@ -1,6 +1,7 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { ListEngine, ListThing } from '../../../protocols/board/shared-list.ts';
-import { type Edit, type EditId, hasSeenEdit, type VersionVector } from '../../../protocols/merge/edit.ts';
+import type { Edit, EditId } from '../../../protocols/merge/edit.ts';
+import type { VersionVector } from '../../../node/replica.ts';
 import type { Standing } from '../../../protocols/raft/grid/standing.ts';
 import type { LiveClass } from '../../../room/live/live-class.ts';
 import type { Hop, ShownThing, TextsPanel, TwoLeaders } from './live-view.ts';
@@ -56,8 +57,6 @@ const STALLED_MS: Milliseconds = 10_000;
 
 /** A thing stays on its arrow for this long. */
 const FRESH_MS: Milliseconds = 1_000;
-
-export const areConcurrent = (a: Edit, b: Edit): boolean => !hasSeenEdit(a.seen, b) && !hasSeenEdit(b.seen, a);
 
 /** The links between a node that has the edit and one that hasn't. */
 export function frontierOf(facts: LiveFacts, edit: Edit) {

@@ -1,6 +1,7 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import type { ListEngine, ReplicaSummary, ListThing, ThingFate } from '../../../protocols/board/shared-list.ts';
-import type { Edit, VersionVector } from '../../../protocols/merge/edit.ts';
+import type { Edit } from '../../../protocols/merge/edit.ts';
+import type { VersionVector } from '../../../node/replica.ts';
 import type { Standing } from '../../../protocols/raft/grid/standing.ts';
 import type { LiveClass } from '../../../room/live/live-class.ts';
 import type { Tone } from '../../../room/slides/slide.ts';

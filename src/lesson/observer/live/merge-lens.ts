@@ -1,14 +1,15 @@
 import { firstIndexWhere } from '../../../node/trace/by-time.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { LIST_ENGINES, summaryOf } from '../../../protocols/board/shared-list.ts';
-import { type EditId, hasSeenEdit, type VersionVector } from '../../../protocols/merge/edit.ts';
-import { compareTimestamps } from '../../../protocols/merge/last-write-wins.ts';
+import { type EditId, hasSeenEdit, areConcurrent } from '../../../protocols/merge/edit.ts';
+import type { VersionVector } from '../../../node/replica.ts';
+import { compareByWallClock } from '../../../protocols/merge/last-write-wins.ts';
 import type { LiveClass } from '../../../room/live/live-class.ts';
 import { placeOf } from '../../../room/live/seating.ts';
 import type { Tone } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { counted, listed } from '../../lab-kit/wording.ts';
-import { type Addition, areConcurrent, type LiveFacts } from './live-facts.ts';
+import type { Addition, LiveFacts } from './live-facts.ts';
 import {
   type LossCause,
   type ShownConflict,
@@ -214,8 +215,7 @@ function lossOf(losses: readonly Loss[], unit: string): Words {
   return say`Last write wins lost ${[`${lost}${isAll ? ':' : ', among them'} ${shares}`]}.`;
 }
 
-const byTimestamp = (a: Addition, b: Addition) =>
-  compareTimestamps({ edit: a.edit, hybridTime: null }, { edit: b.edit, hybridTime: null });
+const byTimestamp = (a: Addition, b: Addition) => compareByWallClock(a.edit, b.edit);
 
 /** Each write appends to the list that its author had. So a lost thing was beaten by the next write that has stayed. */
 function explain(facts: LiveFacts, lost: Addition, keptByTimestamp: readonly Addition[]): Loss {

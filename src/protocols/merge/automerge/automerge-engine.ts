@@ -15,7 +15,6 @@ import { escaped, escaperOf, escapeForLibrary, SurrogatePlaceholders, unescaped,
 import {
   fieldIdOf,
   editIdOf,
-  replicaKeyOf,
   fieldKindOf,
   hasSeenId,
   MAX_ERASED_LENGTH,
@@ -23,9 +22,9 @@ import {
   type Edit,
   type EditId,
   type FieldKind,
-  type ReplicaKey,
   type Scalar,
 } from '../edit.ts';
+import { replicaKeyOf, type ReplicaKey } from '../../../node/replica.ts';
 import { unpackedSizeOf } from './unpacked-size.ts';
 
 /**

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { atomKey, compareAtoms, type Atom, type FieldContent, type EngineName, type MergeEngine } from '../engine.ts';
-import { areConcurrent, fieldId, fieldIdOf, type Edit, type EditId, type FieldKind, type Replica } from '../edit.ts';
+import { areConcurrent, fieldId, fieldIdOf, type Edit, type EditId, type FieldKind } from '../edit.ts';
+import type { Replica } from '../../../node/replica.ts';
 import { areDuplicates, type AtomMark, type AtomMarks } from './ledger.ts';
 import type { MergeResult } from './replay.ts';
 

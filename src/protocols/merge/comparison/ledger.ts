@@ -5,14 +5,13 @@ import {
   fieldIdOf,
   editIdOf,
   isRemoval,
-  replicaKeyOf,
   hasSeenEdit,
   hasSeenId,
   type BoardAction,
   type Edit,
   type EditId,
-  type ReplicaKey,
 } from '../edit.ts';
+import { replicaKeyOf, type ReplicaKey } from '../../../node/replica.ts';
 import { withoutCommonEnds } from '../rope.ts';
 
 /**

@@ -3,7 +3,8 @@ import { makeNodeId, NODE_ID_LENGTH, type Milliseconds, type NodeId } from '../.
 import { compare, type CompareOptions, type Comparison } from './comparison.ts';
 import { CrdtEngine } from '../crdt/crdt-engine.ts';
 import type { EngineFactory } from '../engines.ts';
-import { checkedAction, EditRefused, replicaKeyOf, type BoardAction, type Edit, type ReplicaKey } from '../edit.ts';
+import { checkedAction, EditRefused, type BoardAction, type Edit } from '../edit.ts';
+import { replicaKeyOf, type ReplicaKey } from '../../../node/replica.ts';
 import { replay, type MergeResult } from './replay.ts';
 
 /**

@@ -2,7 +2,8 @@ import type { HybridTime } from '../../../node/clocks/hybrid.ts';
 import type { Milliseconds } from '../../../node/vocabulary.ts';
 import type { MergeEngine } from '../engine.ts';
 import { BoardEngine, type EngineFactory } from '../engines.ts';
-import { replicaKeyOf, hasSeenEdit, type Edit, type Replica, type ReplicaKey, type VersionVector } from '../edit.ts';
+import { hasSeenEdit, type Edit } from '../edit.ts';
+import { replicaKeyOf, type Replica, type ReplicaKey, type VersionVector } from '../../../node/replica.ts';
 import type { EditRecord, LedgerKeeper } from './ledger.ts';
 
 /** A merge engine (a way of merging, such as last write wins or Yjs) after it has received some edits. */

@@ -10,7 +10,8 @@ import {
   type EngineOperation,
   type EditOutcome,
 } from '../engine.ts';
-import { fieldIdOf, editIdOf, hasSeenId, type Edit, type FieldKind, type VersionVector } from '../edit.ts';
+import { fieldIdOf, editIdOf, hasSeenId, type Edit, type FieldKind } from '../edit.ts';
+import type { VersionVector } from '../../../node/replica.ts';
 import { concatChunks } from '../rope.ts';
 import type { Piece } from '../whole-values.ts';
 import { Sequence, moveOrDropItem } from './sequence.ts';

@@ -1,5 +1,6 @@
 import { compareAtoms, type Atom } from '../engine.ts';
-import { hasSeenId, type EditId, type VersionVector } from '../edit.ts';
+import { hasSeenId, type EditId } from '../edit.ts';
+import type { VersionVector } from '../../../node/replica.ts';
 
 /**
  * The sequence CRDT of texts and lists: Fugue, with Kleppmann's move operation for list items. An element's id is an

@@ -10,17 +10,8 @@ import {
   type EngineOperation,
 } from '../engine.ts';
 import { escaperOf, escapeForLibrary, SurrogatePlaceholders, unescaped, unescapedValue } from '../escaping.ts';
-import {
-  fieldIdOf,
-  editIdOf,
-  replicaKeyOf,
-  fieldKindOf,
-  type BoardAction,
-  type Edit,
-  type EditId,
-  type FieldKind,
-  type Replica,
-} from '../edit.ts';
+import { fieldIdOf, editIdOf, fieldKindOf, type BoardAction, type Edit, type EditId, type FieldKind } from '../edit.ts';
+import { replicaKeyOf, type Replica } from '../../../node/replica.ts';
 
 /** Loro is more than a megabyte of WebAssembly. The engine's constructor is given the library, already initialised. */
 export type LoroLibrary = Pick<typeof Loro, 'LoroDoc'>;

@@ -11,17 +11,8 @@ import {
   type EditOutcome,
 } from '../engine.ts';
 import { escaped, escapeForLibrary, SurrogatePlaceholders, unescaped, unescapedValue } from '../escaping.ts';
-import {
-  fieldIdOf,
-  editIdOf,
-  replicaKeyOf,
-  fieldKindOf,
-  hasSeenId,
-  type BoardAction,
-  type Edit,
-  type FieldKind,
-  type Replica,
-} from '../edit.ts';
+import { fieldIdOf, editIdOf, fieldKindOf, hasSeenId, type BoardAction, type Edit, type FieldKind } from '../edit.ts';
+import { replicaKeyOf, type Replica } from '../../../node/replica.ts';
 
 /**
  * The document's client id while it isn't writing. A document that receives updates with its own id switches to a

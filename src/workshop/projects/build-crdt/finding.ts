@@ -1,4 +1,5 @@
-import { type BoardAction, type Edit, replicaKeyOf } from '../../../protocols/merge/edit.ts';
+import type { BoardAction, Edit } from '../../../protocols/merge/edit.ts';
+import { replicaKeyOf } from '../../../node/replica.ts';
 import { writerId } from '../../../protocols/merge/comparison/merge-case.ts';
 import { shortened } from '../../../node/trace/shortened.ts';
 import type { CrdtAction, CrdtType } from '../../student-code/crdt/contract.ts';

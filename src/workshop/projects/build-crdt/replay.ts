@@ -1,10 +1,5 @@
-import {
-  type BoardAction,
-  type Edit,
-  replicaKeyOf,
-  hasSeenEdit,
-  type ReplicaKey,
-} from '../../../protocols/merge/edit.ts';
+import { type BoardAction, type Edit, hasSeenEdit } from '../../../protocols/merge/edit.ts';
+import { replicaKeyOf, type ReplicaKey } from '../../../node/replica.ts';
 import { checkedValue, checkedJson } from '../../student-code/crdt/calls.ts';
 import { Mistake } from '../../student-code/mistake.ts';
 import type { Crdt, TextAction } from '../../student-code/crdt/contract.ts';

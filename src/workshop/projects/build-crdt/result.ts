@@ -6,7 +6,8 @@ import {
   comparedPartsOf,
   type CompareOptions,
 } from '../../../protocols/merge/comparison/comparison.ts';
-import { type Edit, type FieldKind, editIdOf, replicaKeyOf, hasSeenEdit } from '../../../protocols/merge/edit.ts';
+import { type Edit, type FieldKind, editIdOf, hasSeenEdit } from '../../../protocols/merge/edit.ts';
+import { replicaKeyOf } from '../../../node/replica.ts';
 import type { AtomMark } from '../../../protocols/merge/comparison/ledger.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import type { CrdtType, CrdtValue } from '../../student-code/crdt/contract.ts';

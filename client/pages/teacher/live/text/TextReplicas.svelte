@@ -6,7 +6,8 @@
   import { LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
   import { isTextEdit, TEXT_FIELD_ID } from '#src/protocols/board/shared-text.ts';
   import { compare, type Comparison } from '#src/protocols/merge/comparison/comparison.ts';
-  import { type Edit, hasSeenEdit, type VersionVector } from '#src/protocols/merge/edit.ts';
+  import { type Edit, hasSeenEdit } from '#src/protocols/merge/edit.ts';
+  import type { VersionVector } from '#src/node/replica.ts';
   import type { EngineName } from '#src/protocols/merge/engine.ts';
   import { failureSentence } from '#src/protocols/merge/words.ts';
   import type { Cast } from '#src/room/slides/words.ts';

@@ -18,7 +18,7 @@ import type { NodeId } from '#src/node/vocabulary.ts';
 import { encodeEventBatch } from '#src/node/wire/event-batch.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { TraceBuilder } from '../../../../support/traces/trace-builder.ts';
-import { replicaKeyOf } from '#src/protocols/merge/edit.ts';
+import { replicaKeyOf } from '#src/node/replica.ts';
 import {
   seenAnnotationDetail,
   MAX_OFFER_BYTES,

@@ -1,14 +1,8 @@
 import type { BoardText, TextSelection } from '#client/pages/student/board/draft.ts';
 import { TextEditor, type TextInput } from '#client/pages/student/board/text-editor.svelte.ts';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
-import {
-  checkedAction,
-  fieldId,
-  replicaKeyOf,
-  MAX_TYPED_LENGTH,
-  type BoardAction,
-  type Replica,
-} from '#src/protocols/merge/edit.ts';
+import { checkedAction, fieldId, MAX_TYPED_LENGTH, type BoardAction } from '#src/protocols/merge/edit.ts';
+import { replicaKeyOf, type Replica } from '#src/node/replica.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 const AUTHOR = { node: testNodeId(0), incarnation: 1 } as Replica;

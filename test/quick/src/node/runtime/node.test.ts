@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { baseTickOf } from '#src/node/clocks/vector-clock.ts';
+import { baseTickOf } from '#src/node/clocks/event-clock.ts';
 import { Node } from '#src/node/runtime/node.ts';
 import { decodeFrame } from '#src/node/wire/frame.ts';
 import { MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_CLOCK_ENTRIES, type CausalOrder } from '#src/node/clocks/vector-clock.ts';
+import { MAX_CLOCK_ENTRIES } from '#src/node/clocks/event-clock.ts';
+import { type CausalOrder, compare } from '#src/node/clocks/vector-clock.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { Causality } from '#src/node/trace/causality.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import { compareVectors, vectorFromJson } from '../../../../support/traces/compare-vectors.ts';
 import { flood } from '../../../../support/simulated/flood.ts';
 import { TracedIncarnation, receiptFrom, sendTo } from '../../../../support/traces/incarnation.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -30,12 +30,12 @@ describe('of random executions, with pauses, crashes, lost messages and copies,'
 
   test('TRACE-4 CLOCK-2 CLOCK-3 the order is true happened-before; bare vectors miss what incarnations have forgotten', () => {
     for (const [seed, { truth, index, mayMiss }] of runs.entries()) {
-      const vectors = truth.events.map(({ vector }) => vectorFromJson(vector));
+      const vectors = truth.events.map(({ vector }) => new Map(Object.entries(vector)));
       for (const [b, event] of truth.events.entries()) {
         const cone = index.cone(event);
         for (const [a, other] of truth.events.entries()) {
           const truly = truth.order(a, b);
-          const said = compareVectors(vectors[a]!, vectors[b]!);
+          const said = compare(vectors[a]!, vectors[b]!);
           if (cone.orderOf(other) !== truly || !(said === truly || (mayMiss && said === 'concurrent')))
             expect.fail(`seed ${seed}: ${a} to ${b} is ${truly}`);
         }

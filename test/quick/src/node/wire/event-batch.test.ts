@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { MAX_VECTOR_ENTRIES } from '#src/node/clocks/vector-clock.ts';
+import { MAX_VECTOR_ENTRIES } from '#src/node/clocks/event-clock.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { eventSchema } from '#src/node/trace/event-schema.ts';
 import type { EventBody, TraceEvent } from '#src/node/trace/event.ts';

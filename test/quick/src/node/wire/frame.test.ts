@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { MAX_VECTOR_ENTRIES, type VectorEntries } from '#src/node/clocks/vector-clock.ts';
+import { MAX_VECTOR_ENTRIES, type VectorEntries } from '#src/node/clocks/event-clock.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { crc32, decodeFrame, encodeFrame, type FrameHeader } from '#src/node/wire/frame.ts';
 import { MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';

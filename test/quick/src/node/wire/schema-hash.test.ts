@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { MAX_INCARNATION, MAX_VECTOR_ENTRIES } from '#src/node/clocks/vector-clock.ts';
+import { MAX_INCARNATION, MAX_VECTOR_ENTRIES } from '#src/node/clocks/event-clock.ts';
 import { orderAnswerSchema } from '#src/room/control-plane.ts';
 import { leadRequestSchema, roomChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
 import { remoteMessageSchema } from '#src/room/remote.ts';

@@ -10,7 +10,7 @@ import {
   type WireEdit,
 } from '#src/protocols/board/messages.ts';
 import type { EngineFactory } from '#src/protocols/merge/engines.ts';
-import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/protocols/merge/edit.ts';
+import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/node/replica.ts';
 import { EditStore, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from '#src/protocols/board/log.ts';
 import { LastWriteWins } from '#src/protocols/merge/last-write-wins.ts';
 import { SEND_WINDOW_MS } from '#src/protocols/board/spreading.ts';

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EditLog } from '#src/protocols/board/log.ts';
 import type { WireEdit } from '#src/protocols/board/messages.ts';
-import { replicaKeyOf } from '#src/protocols/merge/edit.ts';
+import { replicaKeyOf } from '#src/node/replica.ts';
 import { add } from '../../../../support/merge/actions.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
-import { type BoardAction, MAX_REPLICAS, MAX_TYPED_LENGTH, replicaKeyOf } from '#src/protocols/merge/edit.ts';
+import { type BoardAction, MAX_TYPED_LENGTH } from '#src/protocols/merge/edit.ts';
+import { MAX_REPLICAS, replicaKeyOf } from '#src/node/replica.ts';
 import { replay } from '#src/protocols/merge/comparison/replay.ts';
 import {
   OBSERVED_NODE_LIMITS,

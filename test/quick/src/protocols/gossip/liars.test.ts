@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { TICKS_PER_INCARNATION } from '#src/node/clocks/vector-clock.ts';
+import { TICKS_PER_INCARNATION } from '#src/node/clocks/event-clock.ts';
 import { MAX_HOPS, MAX_BATCH_ITEMS, MAX_SOURCES, type GossipMessage } from '#src/protocols/gossip/messages.ts';
 import { PROMPTED_MESSAGES } from '#src/protocols/gossip/allowance.ts';
 import { MAX_FUTILE_REPAIRS } from '#src/protocols/gossip/repair-budget.ts';

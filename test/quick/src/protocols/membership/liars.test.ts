@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MAX_INCARNATION } from '#src/node/clocks/vector-clock.ts';
+import { MAX_INCARNATION } from '#src/node/clocks/event-clock.ts';
 import { MAX_REFUTATIONS, UNSIGNED, type MemberClaim, claimToRow } from '#src/protocols/membership/messages.ts';
 import { idOf, line, runUntil } from '../../../../support/simulated/clusters.ts';
 import { membershipCluster, statesOf } from '../../../../support/simulated/membership-cluster.ts';

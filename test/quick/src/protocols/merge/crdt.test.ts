@@ -1,7 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
-import { editIdOf, replicaKeyOf } from '#src/protocols/merge/edit.ts';
+import { editIdOf } from '#src/protocols/merge/edit.ts';
+import { replicaKeyOf } from '#src/node/replica.ts';
 import { encodeBody } from '#src/node/wire/frame.ts';
 import { MergeClass, newcomer } from '../../../../support/merge/merge-class.ts';
 import { anyWriting, play, shown } from '../../../../support/merge/merge-session.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_AHEAD_MS, MAX_PHYSICAL } from '#src/node/clocks/hybrid.ts';
-import { compareTimestamps, LastWriteWins } from '#src/protocols/merge/last-write-wins.ts';
+import { compareByWallClock, LastWriteWins } from '#src/protocols/merge/last-write-wins.ts';
 import { encodeBody } from '#src/node/wire/frame.ts';
 import { MergeClass, newcomer, type MakeEngine } from '../../../../support/merge/merge-class.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -16,11 +16,11 @@ const BOTH = [
 test('LWW-1 of equal times the higher node wins, then the higher incarnation, then the higher number', () => {
   const stamp = (index: number, incarnation: number, number: number) => {
     const author = { node: testNodeId(index), incarnation };
-    return { hybridTime: null, edit: { author, number, seen: new Map(), wallClockMs: 1, action: set(1) } };
+    return { author, number, seen: new Map(), wallClockMs: 1, action: set(1) };
   };
   const rising = [stamp(1, 1, 9), stamp(1, 1, 10), stamp(1, 9, 1), stamp(1, 10, 1), stamp(2, 1, 1)];
   for (const [i, one] of rising.entries())
-    for (const [j, other] of rising.entries()) expect(Math.sign(compareTimestamps(one, other))).toBe(Math.sign(i - j));
+    for (const [j, other] of rising.entries()) expect(Math.sign(compareByWallClock(one, other))).toBe(Math.sign(i - j));
 });
 
 describe.each(BOTH)('$name', ({ make }) => {

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { encodeSpans } from '#src/protocols/merge/effect.ts';
 import type { Atom } from '#src/protocols/merge/engine.ts';
-import { editIdOf, replicaKeyOf, type BoardAction, type Edit, type ReplicaKey } from '#src/protocols/merge/edit.ts';
+import { editIdOf, type BoardAction, type Edit } from '#src/protocols/merge/edit.ts';
+import { replicaKeyOf, type ReplicaKey } from '#src/node/replica.ts';
 import { effectOf, type EditRecord } from '#src/protocols/merge/comparison/ledger.ts';
 import { fateSentence } from '#src/protocols/merge/comparison/sentence.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';

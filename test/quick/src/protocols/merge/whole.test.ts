@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { encodeBody } from '#src/node/wire/frame.ts';
-import { editIdOf, replicaKeyOf, MAX_POSITION, type BoardAction, type EditId } from '#src/protocols/merge/edit.ts';
+import { editIdOf, MAX_POSITION, type BoardAction, type EditId } from '#src/protocols/merge/edit.ts';
+import { replicaKeyOf } from '#src/node/replica.ts';
 import { LastWriteWins } from '#src/protocols/merge/last-write-wins.ts';
 import { Rope } from '#src/protocols/merge/rope.ts';
 import { Siblings } from '#src/protocols/merge/siblings.ts';
