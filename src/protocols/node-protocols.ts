@@ -1,4 +1,3 @@
-import { gossip, type Gossip } from './gossip/gossip.ts';
 import { membership, type Membership } from './membership/membership.ts';
 import { overlayProtocol, type LinkControl, type Overlay } from './membership/overlay.ts';
 import type { NodeOptions } from '../room/protocol-options.ts';
@@ -10,7 +9,6 @@ import type { ConsensusProtocols } from './consensus.ts';
 export interface NodeProtocols {
   /** The failure detector. */
   readonly membership: Membership;
-  readonly gossip: Gossip;
   /** Chooses the node's links in a class that is too large for a full mesh. */
   readonly overlay: Overlay;
   /** Null until the tab has loaded the code of Raft and the store. */
@@ -23,7 +21,6 @@ export function addNodeProtocols(node: Node, links: LinkControl): NodeProtocols 
   const failureDetector = node.add(membership);
   const protocols = {
     membership: failureDetector,
-    gossip: node.add(gossip),
     overlay: node.add(overlayProtocol(links, (id) => failureDetector.view(id)?.verdict === 'dead')),
     consensus: null,
     timeSync: node.add(timeSync),
@@ -36,6 +33,5 @@ export function addNodeProtocols(node: Node, links: LinkControl): NodeProtocols 
 /** Passes the options that the teacher has set for the room to each protocol that has any. */
 export function applyOptions(protocols: NodeProtocols, options: NodeOptions): void {
   protocols.overlay.setOptions(options);
-  protocols.gossip.setOptions(options);
   protocols.consensus?.elections.setOptions(options);
 }

@@ -41,8 +41,6 @@ const hiddenSchema: v.GenericSchema<Hidden> = v.strictObject({
 const optionsSchema = v.strictObject({
   fullMeshUpTo: integerInRange('fullMeshUpTo', 0, MAX_ROOM_CAPACITY),
   activeView: integerInRange('activeView', 1, MAX_ACTIVE_VIEW),
-  antiEntropy: v.boolean('antiEntropy must be true or false'),
-  causal: v.boolean('causal must be true or false'),
   inTeams: v.boolean('inTeams must be true or false'),
   choiceTime: v.picklist(CHOICE_TIMES, `choiceTime must be one of ${CHOICE_TIMES.join(', ')}`),
   election: v.nullable(

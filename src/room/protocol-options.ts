@@ -37,10 +37,6 @@ export interface ProtocolOptions {
   readonly fullMeshUpTo: number;
   /** In a larger room, the size of each node's partial view: how many neighbours it has besides its team in a lab. */
   readonly activeView: number;
-  /** Neighbours sync now and then, and exchange what is missing. */
-  readonly antiEntropy: boolean;
-  /** A broadcast is held back until everything its sender knew has arrived. */
-  readonly causal: boolean;
   /** Labs are played in teams, even if the class is small enough to play as a whole. */
   readonly inTeams: boolean;
   /** It applies to real students, from their next choice on, if its `countdown` is `adjustable`. */
@@ -77,8 +73,6 @@ export const DEFAULT_OPTIONS: ProtocolOptions = {
   fullMeshUpTo: 24,
   // If half of 30 nodes are dead, the rest stays connected in 94% of cases with 8 neighbours, and in 76% with 6.
   activeView: 8,
-  antiEntropy: true,
-  causal: false,
   inTeams: false,
   choiceTime: 'usual',
   election: null,

@@ -16,6 +16,8 @@ import type { Measured } from './section.ts';
 export interface WritingTab {
   /** How many others it has an open data channel to. */
   links(): number;
+  /** Only ours has it. It loads the board, as opening a lab does. */
+  openBoard?(): Promise<void>;
   /** @returns when it was written */
   write(key: string): number;
   /** Appends to the list, in Yjs and in Automerge. */
@@ -176,15 +178,44 @@ export function hasFetchedAhead(): boolean {
 /** Runs in our page before its own code, and makes it a writing tab through the student's console. */
 function writeThroughConsole(): void {
   const chat = 'x'.repeat(40);
+  const now = () => performance.timeOrigin + performance.now();
+  const arrivals = new Map<string, number>();
+  let isBoardOpen = false;
+  const lookAtBoard = () => {
+    const board = window.netsplit!.board.state('crdt') as { chat?: string[] };
+    for (const item of board.chat ?? []) if (!arrivals.has(item)) arrivals.set(item, now());
+  };
+  // The console has no listener for edits, so the board is read after each message. A held edit follows by a timer.
+  const messageCount = () => window.netsplit!.metrics()['board']!.messagesReceived;
+  let countAtLastLook = 0;
+  const afterMessage = () => {
+    if (!isBoardOpen || messageCount() === countAtLastLook) return;
+    countAtLastLook = messageCount();
+    lookAtBoard();
+    setTimeout(lookAtBoard, 5);
+  };
+  const onmessage = Object.getOwnPropertyDescriptor(RTCDataChannel.prototype, 'onmessage')!;
+  Object.defineProperty(RTCDataChannel.prototype, 'onmessage', {
+    ...onmessage,
+    set(this: RTCDataChannel, handler: unknown) {
+      onmessage.set!.call(this, handler);
+      this.addEventListener('message', afterMessage);
+    },
+  });
   window.writingTab = {
     links: () => window.netsplit?.peers().filter(({ link }) => link === 'open').length ?? 0,
     addThing: () => void window.netsplit!.live.add(),
     thingCount: () => window.netsplit!.live.state().replicas.automerge?.length ?? null,
-    write: (key) => window.netsplit!.broadcast({ key, chat }).sentAt,
-    arrivals: () =>
-      window.netsplit!.delivered().map(({ payload, receivedAt }) => ({
-        key: (payload as { key: string }).key,
-        at: receivedAt,
-      })),
+    async openBoard() {
+      await window.netsplit!.board.state('crdt');
+      isBoardOpen = true;
+    },
+    write(key) {
+      const writtenAt = now();
+      void window.netsplit!.board.add('chat', key + chat);
+      lookAtBoard();
+      return writtenAt;
+    },
+    arrivals: () => [...arrivals].map(([item, at]) => ({ key: item.slice(0, -chat.length), at })),
   };
 }

@@ -7,8 +7,8 @@ import { compare, median, type Row } from './section.ts';
 import { write } from './timed-writes.ts';
 
 /**
- * How fast a broadcast reaches a class as people meet it, compared with a write in y-webrtc. Every page
- * is drawn, nothing is warmed up, and the first broadcast of each tab counts.
+ * How fast an edit of the board reaches a class, until each tab's console shows it, compared with a write in y-webrtc.
+ * Every page is drawn, nothing is warmed up, and the first edit of each tab counts.
  */
 
 const RUNS = 3;
@@ -42,6 +42,7 @@ async function measure(side: Side, tabs: number): Promise<readonly number[]> {
   try {
     const pages = await openClass(side, browser, tabs);
     await Promise.all(pages.map((page) => holds(page, side.isLoaded, undefined, LIMIT)));
+    await Promise.all(pages.map((page) => page.evaluate(() => window.writingTab!.openBoard?.())));
     await delay(READING_MS);
     return await write(pages, 'paced', WRITES, EVERY_MS);
   } finally {

@@ -2,12 +2,12 @@ import * as automerge from '@automerge/automerge';
 import * as Y from 'yjs';
 import { creationChangeOf } from '#src/protocols/merge/automerge/automerge-engine.ts';
 import { boardProtocolOf } from '#src/protocols/board/board.ts';
-import type { BoardMessage, WireEdit, EditBatch } from '#src/protocols/board/messages.ts';
+import type { WireEdit } from '#src/protocols/board/messages.ts';
 import { encodeSpans } from '#src/protocols/merge/effect.ts';
 import type { EngineName, MergeEngine } from '#src/protocols/merge/engine.ts';
 import { editIdOf } from '#src/protocols/merge/edit.ts';
 import { parseReplicaKey, replicaKeyOf, type ReplicaKey, type VersionVector } from '#src/node/replica.ts';
-import { splitIntoMessages } from '#src/protocols/gossip/messages.ts';
+import { splitIntoMessages, type WireMessage, type WireBatch } from '#src/protocols/gossip/messages.ts';
 import { encodedBytes } from '#src/node/wire/frame.ts';
 import { Node } from '#src/node/runtime/node.ts';
 import { frameFrom, TestEnvironment } from '../support/simulated/lone-node.ts';
@@ -93,12 +93,12 @@ async function ours() {
 function bursts(engine: EngineName, traced: readonly TracedEdit[]): number {
   return received(
     engine,
-    burstsOf(engine, traced).map((batches) => ({ type: 'tell', batches })),
+    burstsOf(engine, traced).map((batches) => ({ type: 'push', batches })),
   );
 }
 
 /** Within a burst, a run ends where the author changes. */
-function burstsOf(engine: EngineName, traced: readonly TracedEdit[]): EditBatch[][] {
+function burstsOf(engine: EngineName, traced: readonly TracedEdit[]): WireBatch[][] {
   const parts: WireEdit[][] = [];
   const burstOfPart: number[] = [];
   for (const [i, edit] of toldOf(engine, traced).entries()) {
@@ -108,7 +108,7 @@ function burstsOf(engine: EngineName, traced: readonly TracedEdit[]): EditBatch[
     }
     parts.at(-1)!.push(edit);
   }
-  const all: EditBatch[][] = [];
+  const all: WireBatch[][] = [];
   for (const [i, run] of signedBatches(parts).entries()) (all[burstOfPart[i]!] ??= []).push(run);
   return all;
 }
@@ -138,7 +138,7 @@ function toldOf(engine: EngineName, traced: readonly TracedEdit[]): WireEdit[] {
 }
 
 /** Measures a whole board in a node without a disk. Encoding the frames isn't counted: the sender does it. */
-function received(engine: EngineName, messages: readonly BoardMessage[]): number {
+function received(engine: EngineName, messages: readonly WireMessage[]): number {
   const definition = boardProtocolOf([factoryOf(engine)]);
   const { name: protocol, version: protocolVersion } = definition;
   const frames = messages.map((message, i) => frameFrom({ protocol, protocolVersion, message: i + 1 }, message));

@@ -6,7 +6,7 @@ import { MAX_ERASED_LENGTH, MAX_TYPED_LENGTH, type BoardAction, type Edit } from
 import { replicaKeyOf, type ReplicaKey } from '#src/node/replica.ts';
 import type { Host } from '#src/node/runtime/host.ts';
 import { Board } from '#src/protocols/board/board.ts';
-import type { BoardMessage, EditBatch } from '#src/protocols/board/messages.ts';
+import type { WireMessage, WireBatch } from '#src/protocols/gossip/messages.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { EVERY_ENGINE } from '../support/merge/every-engine.ts';
 import { testNodeId } from '../support/node-ids.ts';
@@ -74,12 +74,12 @@ export function inEngine(
 }
 
 /** With every engine that a board can run. It encodes, hashes and stores its edits, but its disk and signatures are free. */
-export const onBoard: MakeWriter<EditBatch> = (index, wallClock) => {
+export const onBoard: MakeWriter<WireBatch> = (index, wallClock) => {
   const self = testNodeId(index);
   const neighbour = testNodeId(index + 1);
   const timers: (() => void)[] = [];
-  const own: EditBatch[] = [];
-  const host: Host<BoardMessage> = {
+  const own: WireBatch[] = [];
+  const host: Host<WireMessage> = {
     self,
     incarnation: 1,
     neighbours: () => [neighbour],
@@ -92,7 +92,7 @@ export const onBoard: MakeWriter<EditBatch> = (index, wallClock) => {
     authenticate: () => new Uint8Array(),
     hasAuthenticated: () => true,
     send(_, message) {
-      if (message.type === 'tell') own.push(...message.batches.filter(({ node }) => node === self));
+      if (message.type === 'push') own.push(...message.batches.filter(({ node }) => node === self));
     },
     after(_, callback) {
       timers.push(callback);
@@ -112,7 +112,7 @@ export const onBoard: MakeWriter<EditBatch> = (index, wallClock) => {
       while (timers.length > 0) timers.shift()!();
       return own.splice(0);
     },
-    receive: (batches) => board.receive(neighbour, { type: 'tell', batches: [...batches] }),
+    receive: (batches) => board.receive(neighbour, { type: 'push', batches: [...batches] }),
     texts: () => new Map(BOARD_ENGINES.map((name) => [name, board.engine(name)!.engine.value().text.get(KEY) ?? ''])),
   };
 };

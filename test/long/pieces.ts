@@ -35,6 +35,7 @@ export const SUBJECT_PIECES: readonly Piece[] = [
   piece('node', 'clocks, the wire, faults, traces and the room’s state', ['quick/src/node/', 'quick/src/room/']),
   piece('membership', 'who is alive, the overlay and gossip', [
     'quick/src/protocols/gossip/',
+    'slow/src/protocols/gossip/',
     'slow/src/protocols/membership/',
     'long/simulation/membership-in-class.',
     'long/browser/frozen-browser.',

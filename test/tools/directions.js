@@ -22,7 +22,7 @@ const LESSON_LAYERS = [['lab-kit'], ['plan'], ['lead'], ['observer']];
 
 const WORKSHOP_LAYERS = [['student-code'], ['projects']];
 
-/** They only meet in `node-protocols.ts` and `consensus.ts`. The store is built on Raft, and the board and notes on gossip. */
+/** They only meet in `node-protocols.ts` and `consensus.ts`. The store is built on Raft, and the board on gossip. */
 const PROTOCOLS = ['membership', '(gossip|board)', 'timesync', '(raft|store)'];
 
 const CLIENT_LAYERS = [['platform'], ['sandbox'], ['session'], ['views', 'demo'], ['pages']];
@@ -124,9 +124,9 @@ export const DIRECTIONS = [
   },
   ...strangers('src/protocols/', PROTOCOLS, 'protocols don’t know each other'),
   {
-    comment: 'the board and notes are built on gossip',
+    comment: 'the board is built on gossip',
     from: '^src/protocols/gossip/',
-    to: '^src/protocols/(board|notes)/',
+    to: '^src/protocols/(board|merge)/',
   },
   {
     comment: 'the core only uses packages that run anywhere, and nothing of Node',

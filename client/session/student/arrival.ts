@@ -121,12 +121,10 @@ export async function whenSettled(studentNode: Pick<ArrivingNode, 'subscribe'>):
   changes.stop();
 }
 
-/** Tracks when the node last changed. Broadcasts don't count, because a class may send them all the time. */
+/** Tracks when the node last changed. */
 function watchChanges(studentNode: Pick<ArrivingNode, 'subscribe'>, onChange = () => {}) {
   let changedAt = performance.now();
-  const stop = studentNode.subscribe((change) => {
-    const isBroadcast = change === 'deliveries';
-    if (isBroadcast) return;
+  const stop = studentNode.subscribe(() => {
     changedAt = performance.now();
     onChange();
   });

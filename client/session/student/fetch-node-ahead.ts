@@ -36,6 +36,7 @@ export function fetchNodeAhead(studentNode: StudentNode, views = NO_VIEW_DOWNLOA
     ],
     liveDownloads: () => [
       () => import('./board/tab-board.ts'),
+      () => import('./tab-broadcasts.ts'),
       () => import('./live/tab-live.ts'),
       () => import('#src/room/identity/macs.ts'),
       ...views.forLiveClass,

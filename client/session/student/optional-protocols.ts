@@ -8,6 +8,7 @@ import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
 import type { TabLive } from './live/tab-live.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { ActivityTab, TabActivity } from './tab-activity.ts';
+import type { TabBroadcasts } from './tab-broadcasts.ts';
 import { RaftSwitch } from './student-raft.ts';
 import { votedOf } from '#src/room/lesson.ts';
 
@@ -22,6 +23,7 @@ interface ProtocolTab extends ActivityTab, Pick<BoardTab, 'choices' | 'activity'
  * (`live`). `choices` are the options that the teacher has set for the room.
  */
 export class OptionalProtocols {
+  readonly broadcasts: LazyProtocol<TabBroadcasts>;
   readonly board: LazyProtocol<TabBoard>;
   readonly elections: LazyProtocol<typeof addConsensus>;
   readonly activity: LazyProtocol<TabActivity>;
@@ -32,6 +34,14 @@ export class OptionalProtocols {
   constructor(tab: ProtocolTab) {
     this.#tab = tab;
     const changed = () => tab.changed();
+    this.broadcasts = new LazyProtocol(
+      tab,
+      async () => {
+        await tab.roomConnection.whenAdmitted;
+        return new (await import('./tab-broadcasts.ts')).TabBroadcasts(tab);
+      },
+      (broadcasts, node) => broadcasts.addTo(node),
+    );
     this.board = new LazyProtocol(
       tab,
       async () => {
@@ -85,12 +95,14 @@ export class OptionalProtocols {
 
   /** A new incarnation starts with everything that has been loaded. */
   addTo(node: Node, protocols: NodeProtocols): void {
+    this.broadcasts.addTo(node, protocols);
     const { board, elections, activity, live } = this;
     for (const protocol of [board, elections, activity, live]) protocol.addTo(node, protocols);
   }
 
   /** Loads a protocol that neighbours are using, or that the node's disk has data of. */
   loadMissing(protocol: string): void {
+    if (protocol === 'broadcast') this.broadcasts.loadInBackground();
     if (protocol === 'board') this.board.loadInBackground();
     if (protocol === 'election') this.elections.loadInBackground();
   }

@@ -14,10 +14,8 @@ import type { Json, Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.
 import type { LinkReport, NodeState, WatchRequest } from '#src/node/wire/link-messages.ts';
 import { MAX_PAUSE_MS } from '#src/node/wire/signaling-limits.ts';
 import { randomHex } from '../../platform/random.ts';
-import { trueTime } from '../../platform/time/true-time.ts';
 import { byName } from '#src/room/identity/by-name.ts';
 import type { Device } from '../connection/device.ts';
-import { BroadcastClock, type BroadcastVector } from './broadcast-clock.ts';
 import type { TabBoard } from './board/tab-board.ts';
 import type { TabLive } from './live/tab-live.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
@@ -28,15 +26,9 @@ import { Reporter, reportOf } from './reporting/reporter.ts';
 import { nameOfUnknownNode, RoomConnection } from '../connection/room-connection.ts';
 import { StudentFaults } from './student-faults.ts';
 import type { TabActivity } from './tab-activity.ts';
+import type { SentBroadcast, TabBroadcasts } from './tab-broadcasts.ts';
 import { TeacherOrders } from './teacher-orders.ts';
 import type { Telemetry } from './reporting/telemetry.ts';
-
-/** How many delivered broadcasts are kept, for the page and for `netsplit.delivered()`. A lesson has far fewer. */
-export const MAX_DELIVERIES = 1_000;
-
-/** Stops a runaway loop that somebody has typed into the browser's console. */
-const MAX_BROADCASTS_PER_SECOND = 200;
-const SECOND_MS: Milliseconds = 1_000;
 
 /** A node that still has no link after this long is shown as isolated instead of joining. */
 const MAX_JOINING_MS: Milliseconds = 10_000;
@@ -46,20 +38,8 @@ const NOT_A_NODE_YET = 'This tab is not a node yet. Wait until it has joined.';
 /** The methods of `netsplit.board` in the browser's console, by name. */
 export type BoardCalls = Record<string, (...args: unknown[]) => unknown>;
 
-/**
- * What a listener is told. `deliveries`: only broadcasts have arrived. `all`: anything may have changed. `now`: the
- * class is waiting for this change, so draw it at once.
- */
-export type NodeChange = 'deliveries' | 'all' | 'now';
-
-export interface DeliveredBroadcast {
-  readonly id: string;
-  readonly from: NodeId;
-  readonly payload: Json;
-  readonly vector: BroadcastVector;
-  /** By the device's real clock, not by the node's own, which the teacher may have skewed. */
-  readonly receivedAt: Milliseconds;
-}
+/** What a listener is told. `all`: anything may have changed. `now`: the class is waiting for it, so draw it at once. */
+export type NodeChange = 'all' | 'now';
 
 /**
  * Everything that runs in a student's tab except its user interface. A simulated student has one, too. It joins the
@@ -70,7 +50,6 @@ export class StudentNode {
   readonly roomConnection: RoomConnection;
   /** Keeps the node's latest trace events. */
   readonly recorder = new Recorder();
-  deliveries: DeliveredBroadcast[] = [];
   readonly lifecycle: NodeLifecycle<NodeProtocols>;
   /** The mesh, with the teacher's faults applied. */
   readonly transport: RuledTransport;
@@ -82,7 +61,6 @@ export class StudentNode {
 
   /** The protocols that are only downloaded when they're needed. */
   #optionalProtocols: OptionalProtocols;
-  #broadcastClock: BroadcastClock | null = null;
   #listeners = new Set<(change: NodeChange) => void>();
   #reporter: Reporter;
   #lastReport: LinkReport | null = null;
@@ -107,7 +85,7 @@ export class StudentNode {
       onRoomState: (roomState) => this.applyRoomState(roomState),
       onMemberDisconnected: (id) => this.#dispatch(({ membership }) => membership.serverSawDisconnect(id)),
       onRemoved: () => {
-        this.#forgetRemoved();
+        this.broadcasts?.banRemoved();
         // If the class has no leader after the teacher has removed a node, Raft starts a new configuration.
         this.#dispatch(({ consensus }) => consensus?.elections.afterRemoval(this.#otherNodes().map(({ id }) => id)));
       },
@@ -143,14 +121,11 @@ export class StudentNode {
       sendsWholeVector: () => !this.isPartial,
       onMissingProtocol: (protocol) => this.#optionalProtocols.loadMissing(protocol),
       onStarted: (node) => {
-        this.#forgetRemoved();
+        this.broadcasts?.banRemoved();
         this.teacherOrders.onNodeStarted(node);
         this.activity?.onNodeStart();
       },
-      onCrashed: () => {
-        this.deliveries.length = 0;
-        mesh.crash();
-      },
+      onCrashed: () => mesh.crash(),
       // This is called before each restart.
       renew: () => {
         this.#hasBeenLinked = false;
@@ -203,17 +178,18 @@ export class StudentNode {
     this.#redrawAndReport();
   }
 
-  broadcast(payload: Json): { id: string; sentAt: Milliseconds } {
-    const { node, protocols } = this.#requireRunning();
+  /** The console's broadcasts. Null until this tab, or a neighbour, has made one. */
+  get broadcasts(): TabBroadcasts | null {
+    return this.#optionalProtocols.broadcasts.loaded;
+  }
+
+  /** Returns a promise if the protocol has to load first. */
+  broadcast(payload: Json): SentBroadcast | Promise<SentBroadcast> {
+    this.#requireRunning();
     if (this.roomConnection.admission === null) throw new Error(NOT_A_NODE_YET);
-    const sentAt = trueTime();
-    const { self } = this.roomConnection.mesh;
-    const recentOwnBroadcasts = this.deliveries.filter(
-      ({ from, receivedAt }) => from === self && sentAt - receivedAt < SECOND_MS,
+    return (
+      this.broadcasts?.send(payload) ?? this.#optionalProtocols.broadcasts.fetch().then(() => this.broadcast(payload))
     );
-    if (recentOwnBroadcasts.length >= MAX_BROADCASTS_PER_SECOND)
-      throw new Error('These are too many broadcasts at once. Wait a moment.');
-    return { id: node.step(() => protocols.gossip.broadcast(payload, this.#broadcastClock!.next)).id, sentAt };
   }
 
   /** Runs the lab or question that the teacher has opened. Null until its code has loaded. */
@@ -342,19 +318,8 @@ export class StudentNode {
     return this.roomConnection.mesh.members().filter((member) => member.role === 'node');
   }
 
-  /** Frees the broadcasts of removed students. A new incarnation must know them too, or it would fetch them again. */
-  #forgetRemoved(): void {
-    const { banned } = this.roomConnection.mesh;
-    if (banned.size === 0) return;
-    this.#dispatch(({ gossip }) => {
-      for (const id of banned) gossip.forgetOrigin(id);
-      this.deliveries = this.deliveries.filter(({ from }) => !banned.has(from));
-      this.changed('deliveries');
-    });
-  }
-
   #onAdmitted(): void {
-    this.#forgetRemoved();
+    this.broadcasts?.banRemoved();
     this.#admittedAt = this.roomConnection.timers.now();
   }
 
@@ -381,13 +346,6 @@ export class StudentNode {
     const protocols = addNodeProtocols(node, this.roomConnection.mesh);
     this.#optionalProtocols.addTo(node, protocols);
     applyOptions(protocols, this.choices);
-    const { identityHolder, code, mesh } = this.roomConnection;
-    const clock = (this.#broadcastClock = new BroadcastClock(identityHolder.storage, code, mesh.self));
-    protocols.gossip.onDeliver(({ id, from, payload, stamp }) => {
-      this.deliveries.push({ id, from, payload, vector: clock.merge(from, stamp), receivedAt: trueTime() });
-      if (this.deliveries.length > MAX_DELIVERIES) this.deliveries.shift();
-      this.changed('deliveries');
-    });
     protocols.membership.onVerdict(() => this.#redrawAndReport());
     protocols.membership.onAccused = (state) => {
       this.accusedAt[state] = Date.now();

@@ -39,7 +39,7 @@ export function startBoardReading(observer: Observer): BoardReading {
     },
     forget: (node) => boards.forget(node),
     authorNameOf(node) {
-      const claimed = board().log.signed.edits.names.get(node);
+      const claimed = board().log.edits.names.get(node);
       return (
         claimed &&
         freeName(

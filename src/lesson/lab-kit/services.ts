@@ -107,7 +107,7 @@ export function openServices(services: NodeServices, roundName: string, group: r
     });
   return {
     forHost: { ...(tree && { tree }), ...(board && { board }), ...(simulator && { simulate }) },
-    beforeStoring: () => board?.storeNow(),
+    beforeStoring: () => board?.storage.flush(),
     end() {
       isOver = true;
       if (board) board.team = null;

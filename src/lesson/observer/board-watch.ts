@@ -83,14 +83,14 @@ export class BoardWatch implements BoardReports {
   hasAllEdits(round: ClassRound, dueAgoMs: Milliseconds): boolean {
     const [board, awake] = [this.#boardOf(round), this.#awakeIds()];
     const isAnyHeard = awake.some((id) => board.hasHeardFrom(id));
-    return isAnyHeard && hasSeenAll(board.log.signed.edits.seen, board.dueAt(awake, this.#page.trueTime() - dueAgoMs));
+    return isAnyHeard && hasSeenAll(board.log.edits.seen, board.dueAt(awake, this.#page.trueTime() - dueAgoMs));
   }
 
   /** Whether an awake node has a signed edit that nobody has witnessed, or hasn't been asked for its edits yet. */
   hasLoneEdits(round: ClassRound): boolean {
     const board = this.#boardOf(round);
-    const { signed, witnessed } = board.log;
-    const unwitnessed = [...signed.edits.seen].filter(([key, count]) => count > (witnessed.get(key) ?? 0));
+    const { edits, witnessed } = board.log;
+    const unwitnessed = [...edits.seen].filter(([key, count]) => count > (witnessed.get(key) ?? 0));
     return this.#awakeIds().some((id) => {
       if (!board.syncedNodes.has(id) && board.isAhead(id)) return true;
       const claim = board.claimOf(id);

@@ -22,7 +22,7 @@ export function classSeenIn(traceIndex: TraceIndex, round: ClassRound, nodes: re
   let countedEdits;
   return {
     edits: board.edits,
-    records: board.log.signed.edits.records,
+    records: board.log.edits.records,
     awake: [...running, ...notYetHeard],
     madeAt: (edit) => board.madeAt(edit),
     wasUnplugged: (edit) => isUnplugged(edit.author.node, board.madeAt(edit)),
@@ -45,9 +45,9 @@ export function liveSlideOf({ steps }: ClassPlay, step: number, round: ClassRoun
  * The edits that a node other than their author has witnessed. Somebody who is alone on their side can't have a witness
  * before the heal, so their own word has to do.
  */
-function countedEditsOf({ signed, witnessed }: WatchedLog, round: ClassRound, awake: readonly NodeId[]): VersionVector {
+function countedEditsOf({ edits, witnessed }: WatchedLog, round: ClassRound, awake: readonly NodeId[]): VersionVector {
   const isAlone = (author: NodeId) =>
     sideOf(round, author) !== null && awake.every((id) => id === author || sideOf(round, id) !== sideOf(round, author));
-  const ofLoneAuthors = [...signed.edits.seen].filter(([key]) => isAlone(parseReplicaKey(key).node));
-  return signed.edits.causalPastOf([...witnessed, ...ofLoneAuthors]);
+  const ofLoneAuthors = [...edits.seen].filter(([key]) => isAlone(parseReplicaKey(key).node));
+  return edits.causalPastOf([...witnessed, ...ofLoneAuthors]);
 }

@@ -10,7 +10,7 @@
  *     Cem, cut off, adds a tent.    tick:   {Cem: 1}           The tent is concurrent with both.
  *
  * Getting an edit isn't an event of its own here, so a merge isn't followed by a tick. A vector clock that only counts
- * edits is also called a version vector.
+ * edits is also called a version vector. The board ticks and merges it for each edit, and the Clocks lens compares two.
  */
 
 /** A node without an entry counts as 0. */

@@ -81,8 +81,7 @@ export const isRoutine = (protocol: string): boolean =>
   ['membership', 'timesync', 'election', 'grid-raft'].includes(protocol);
 
 const EXTRA_LEVELS = new Map([
-  // It carries broadcasts.
-  ['gossip', 6],
+  ['broadcast', 6],
   // Its pictures are drawn from annotations, which are never left out.
   ['board', 2],
 ]);

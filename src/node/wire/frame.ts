@@ -1,4 +1,5 @@
 import { Decoder, Encoder } from '@msgpack/msgpack';
+import * as v from 'valibot';
 import { MAX_INCARNATION, MAX_VECTOR_ENTRIES, type Tick, type VectorEntries } from '../clocks/event-clock.ts';
 import type { DropReason } from '../trace/event.ts';
 import { type Incarnation, isNodeId, NODE_ID_LENGTH, type NodeId, type RoomCode } from '../vocabulary.ts';
@@ -242,4 +243,14 @@ export function crc32(bytes: Uint8Array): number {
   }
   for (; i < bytes.length; i++) crc = (crc >>> 8) ^ T0[(crc ^ bytes[i]!) & 0xff]!;
   return ~crc >>> 0;
+}
+
+/** Makes a function that decodes what `encodeBody` has written, and returns null if that doesn't fit the schema. */
+export function decoderOf<Decoded>(schema: v.GenericSchema<unknown, Decoded>): (bytes: Uint8Array) => Decoded | null {
+  return (bytes) => {
+    const body = decodeBody(bytes);
+    if (!body.ok) return null;
+    const parsed = v.safeParse(schema, body.value, { abortEarly: true });
+    return parsed.success ? parsed.output : null;
+  };
 }

@@ -14,7 +14,7 @@ import {
 import type { AnnotationDetail } from '../../node/trace/state-annotations.ts';
 import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
-import { editionSchema } from './messages.ts';
+import { editionSchema } from '../gossip/messages.ts';
 
 /**
  * The annotations (events in the trace) with which a node reports its replica of the shared board to observers, such as

@@ -1,7 +1,8 @@
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodeBody } from '../../node/wire/frame.ts';
-import { signedTextOf } from './batches.ts';
-import { type BatchHead, decodeObserverSync, type LogPart, type ObserverSync } from './messages.ts';
+import { signedTextOf } from '../gossip/signatures.ts';
+import { decodeObserverSync, type LogPart, type ObserverSync } from './messages.ts';
+import type { BatchHead } from '../gossip/messages.ts';
 import type { WatchedBoard } from './watched.ts';
 
 /**
@@ -80,7 +81,7 @@ export class BoardReader {
     syncedNodes.add(from);
     if (!isValid) return 'invalid';
     log.noteWitness(from, answer);
-    partner.evidence = { edition, heads: log.signed.batches.evidenceFor(answer) };
+    partner.evidence = { edition, heads: log.forks.evidenceFor(answer) };
     return news.batches.length > 0 ? 'news' : 'nothingNew';
   }
 
@@ -104,5 +105,5 @@ export class BoardReader {
 
 function questionFor({ edition, log }: WatchedBoard, { evidence }: Partner): Uint8Array {
   const heads = evidence?.edition === edition ? evidence.heads : [];
-  return encodeBody({ edition, ...log.signed.batches.digest(), heads, batches: [] } satisfies ObserverSync);
+  return encodeBody({ edition, ...log.forks.digestOf(log.edits.seen), heads, batches: [] } satisfies ObserverSync);
 }

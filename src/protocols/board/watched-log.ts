@@ -1,11 +1,14 @@
-import type { NodeId } from '../../node/vocabulary.ts';
-import { type Edit, fieldIdOf } from '../merge/edit.ts';
 import { parseReplicaKey, replicaKeyOf, type ReplicaKey, type VersionVector } from '../../node/replica.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
+import { chainEndsOf, Forks } from '../gossip/forks.ts';
+import { hasSeen, isDeliverable } from '../gossip/gossip.ts';
+import type { WireBatch } from '../gossip/messages.ts';
+import { decodeBatch, HashChains, isSameBytes, type IsSigned } from '../gossip/signatures.ts';
+import { type Edit, fieldIdOf } from '../merge/edit.ts';
 import { OBSERVED_NODE_LIMITS } from './annotations.ts';
-import { chainEndsOf, copyOf, isSameBytes } from './batches.ts';
-import { MAX_BOARD_BYTES } from './log.ts';
-import { decodeEditsOf, type EditBatch, type LogPart, type ObserverSync } from './messages.ts';
-import { type IsSigned, SignedLog } from './signed-log.ts';
+import { MAX_BOARD_BYTES } from './capacity.ts';
+import { EditLog } from './log.ts';
+import { decodeEdit, type LogPart, type ObserverSync } from './messages.ts';
 
 /** What one node has written, in the terms of `OBSERVED_NODE_LIMITS`. */
 interface Usage {
@@ -25,7 +28,11 @@ export const ALREADY_VERIFIED: IsSigned = () => true;
  * alone. So an edit is only _witnessed_ once a node other than its author has shown that it has the very same one.
  */
 export class WatchedLog {
-  signed = new SignedLog();
+  #chains = new HashChains();
+  /** In causal order. */
+  #batches: WireBatch[] = [];
+  forks = new Forks(this.#chains, []);
+  edits = new EditLog();
   /**
    * The edits that pages replay, in causal order: all of each node's, up to `OBSERVED_NODE_LIMITS`. The array only
    * grows. When edits are dropped, a new one takes its place.
@@ -48,7 +55,7 @@ export class WatchedLog {
 
   /** All that the log has. Given to `add`, it makes the same log again. */
   get content(): LogPart {
-    return { heads: [...this.signed.forks.values()].flat(), batches: [...this.signed.batches.all] };
+    return { heads: this.forks.all.flat(), batches: [...this.#batches] };
   }
 
   /**
@@ -66,17 +73,16 @@ export class WatchedLog {
    * @param sender null for a recording
    */
   add({ heads, batches }: LogPart, sender: NodeId | null, isSigned: IsSigned): { news: LogPart; isValid: boolean } {
-    const { newForks, forged } = this.signed.noteForks(heads, isSigned);
+    const { newForks, forged } = this.forks.receiveEvidence(heads, isSigned);
     // An honest node may have brought the proof, so the slow part is left to `dropForked`.
-    if (newForks.length > 0) this.shownEdits = this.shownEdits.filter(({ author }) => !this.signed.hasForked(author));
+    if (newForks.length > 0) this.shownEdits = this.shownEdits.filter(({ author }) => !this.forks.hasForked(author));
     const news: LogPart = { heads: newForks.flat(), batches: [] };
     if (forged !== null) return { news, isValid: false };
     for (const received of batches) {
-      if (!this.signed.isNew(received) || !this.wants(received.node, sender)) continue;
-      const batch = copyOf(received);
-      const refusal = this.#append(batch, isSigned);
-      if (refusal === 'unreadable' || refusal === 'forged') return { news, isValid: false };
-      if (refusal === null) news.batches.push(batch);
+      if (!this.wants(received.node, sender)) continue;
+      const outcome = this.#append(received, isSigned);
+      if (outcome === 'invalid') return { news, isValid: false };
+      if (outcome === 'appended') news.batches.push(this.#batches.at(-1)!);
     }
     return { news, isValid: true };
   }
@@ -86,37 +92,41 @@ export class WatchedLog {
     for (const chainEnd of [...chainEndsOf({ chains }), ...batches.map((batch) => ({ ...batch, count: batch.last }))]) {
       const key = replicaKeyOf(chainEnd);
       if (chainEnd.node === witness || chainEnd.count <= (this.#witnessedCounts.get(key) ?? 0)) continue;
-      const ownCopy = this.signed.batches.find(chainEnd, chainEnd.count);
+      const ownCopy = this.#chains.find(chainEnd, chainEnd.count);
       if (ownCopy && isSameBytes(ownCopy.hash, chainEnd.hash)) this.#witnessedCounts.set(key, ownCopy.last);
     }
   }
 
-  /** Makes `signed` the very log of a node, which has none of the edits of authors that have forked. */
+  /** Makes this the very log of a node, which has none of the edits of authors that have forked. */
   dropForked(): void {
-    const { forks, edits, batches } = this.signed;
-    if ([...forks.keys()].some((key) => edits.seen.has(key))) this.#rebuildFrom(batches.all);
+    if (this.forks.all.some(([head]) => this.edits.seen.has(replicaKeyOf(head)))) this.#rebuildFrom(this.#batches);
   }
 
   /** Drops the edits that only this author has shown, and that nobody has built on. */
   dropUnwitnessed(author: NodeId): void {
-    const {
-      edits,
-      batches: { all },
-    } = this.signed;
+    const [edits, all] = [this.edits, this.#batches];
     const ofOthers = [...edits.seen].filter(([key]) => parseReplicaKey(key).node !== author);
     const needed = edits.causalPastOf([...this.witnessed, ...ofOthers]);
     const kept = all.filter((batch) => batch.first <= (needed.get(replicaKeyOf(batch)) ?? 0));
     if (kept.length < all.length) this.#rebuildFrom(kept);
   }
 
-  #append(batch: EditBatch, isSigned: IsSigned) {
-    const edits = decodeEditsOf(batch);
-    if (edits === null) return 'unreadable';
-    const refusal = this.signed.append(batch, edits, isSigned);
-    if (refusal !== null) return refusal;
-    for (const [index, { edit }] of this.signed.edits.records.slice(-edits.length).entries())
-      this.#account(edit, batch.edits[index]!.length);
-    return null;
+  /** It takes the same batches as a node. The signature is checked last, because that takes longest. */
+  #append(received: WireBatch, isSigned: IsSigned): 'appended' | 'ignored' | 'invalid' {
+    const { forks, edits } = this;
+    if (forks.hasForked(received) || hasSeen(edits.seen, { author: replicaKeyOf(received), last: received.last }))
+      return 'ignored';
+    const batch = decodeBatch(received, decodeEdit, forks.hasForked);
+    if (batch === null) return 'invalid';
+    const { wire } = batch;
+    const fits = edits.hasRoomFor(wire, batch.edits.length);
+    if (!fits || !isDeliverable(batch, edits.seen) || !this.#chains.isNext(wire)) return 'ignored';
+    if (!isSigned(wire)) return 'invalid';
+    this.#chains.add(wire);
+    this.#batches.push(wire);
+    for (const [index, edit] of batch.edits.entries())
+      this.#account(edits.append(edit).edit, wire.edits[index]!.length);
+    return 'appended';
   }
 
   #account(edit: Edit, bytes: number): void {
@@ -140,8 +150,11 @@ export class WatchedLog {
   }
 
   /** The new log refuses the batches of authors that have forked. */
-  #rebuildFrom(batches: readonly EditBatch[]): void {
-    this.signed = new SignedLog(this.signed.forks);
+  #rebuildFrom(batches: readonly WireBatch[]): void {
+    this.#chains = new HashChains();
+    this.#batches = [];
+    this.forks = new Forks(this.#chains, this.forks.all);
+    this.edits = new EditLog();
     this.shownEdits = [];
     this.#shownCounts.clear();
     this.#usageByNode.clear();

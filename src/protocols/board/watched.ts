@@ -116,10 +116,10 @@ export class WatchedBoard {
   /** The edits in the log that this group had by then, with all that they depend on. */
   seenBy(nodes: readonly NodeId[], time: Milliseconds): VersionVector {
     const reports = nodes.flatMap((node) => this.#reportOf(node, time) ?? []);
-    if (reports.length >= MIN_GROUP_FOR_TWO_WORDS) return this.log.signed.edits.causalPastOf(seenByTwo(reports));
+    if (reports.length >= MIN_GROUP_FOR_TWO_WORDS) return this.log.edits.causalPastOf(seenByTwo(reports));
     const seen = new Map<ReplicaKey, number>();
     for (const report of reports) merge(seen, versionVectorOf(report));
-    return this.log.signed.edits.causalPastOf(seen);
+    return this.log.edits.causalPastOf(seen);
   }
 
   /**
@@ -142,17 +142,15 @@ export class WatchedBoard {
 
   /** Whether this node claims edits that the log lacks, and would take from it. */
   isAhead(node: NodeId): boolean {
-    return this.#claimsBeyond(node, this.log.signed.edits.seen).some((author) => this.log.wants(author, node));
+    return this.#claimsBeyond(node, this.log.edits.seen).some((author) => this.log.wants(author, node));
   }
 
   /** Whether this node is ahead, could witness another's edit, or knows of other forks than the log. */
   isWorthAsking(node: NodeId): boolean {
-    const { signed, witnessed } = this.log;
-    const forkCount = this.#reportOf(node, Infinity)?.forkCount ?? signed.forks.size;
+    const { forks, witnessed } = this.log;
+    const forkCount = this.#reportOf(node, Infinity)?.forkCount ?? forks.count;
     const couldWitness = (author: NodeId) => author !== node && this.log.wants(author, node);
-    return (
-      forkCount !== signed.forks.size || this.isAhead(node) || this.#claimsBeyond(node, witnessed).some(couldWitness)
-    );
+    return forkCount !== forks.count || this.isAhead(node) || this.#claimsBeyond(node, witnessed).some(couldWitness);
   }
 
   /** The authors of whom this node claims more edits than `seen` has. */
@@ -168,6 +166,6 @@ export class WatchedBoard {
   }
 
   #withoutForked(seen: VersionVector): VersionVector {
-    return new Map([...seen].filter(([key]) => !this.log.signed.forks.has(key)));
+    return new Map([...seen].filter(([key]) => !this.log.forks.hasForked(parseReplicaKey(key))));
   }
 }

@@ -1,313 +1,174 @@
-import { DEFAULT_OPTIONS, type ProtocolOptions } from '../../room/protocol-options.ts';
-import type { Cancel, Host } from '../../node/runtime/host.ts';
-import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
-import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { encodedBytes } from '../../node/wire/frame.ts';
-import { isJson } from '../../node/wire/schema.ts';
-import { AntiEntropy } from './anti-entropy.ts';
-import { deliveredPrefixes, HoldBackQueue, type ArrivalPath, type HoldBackResult } from './causal.ts';
-import {
-  gossipSchema,
-  MAX_HOPS,
-  MAX_PAYLOAD_BYTES,
-  splitIntoMessages,
-  MAX_BATCH_BYTES,
-  type GossipMessage,
-  type GossipMessageOf,
-  type WireBroadcast,
-} from './messages.ts';
-import { type Broadcast, BroadcastStore, broadcastIdOf, signedTextOf, toWire } from './store.ts';
-import { Plumtree } from './plumtree.ts';
-import { RepairBudget } from './repair-budget.ts';
-import { Signatures, stableCopyOf } from './signatures.ts';
+import { hasSeenAll } from '../../node/clocks/vector-clock.ts';
+import type { ReplicaKey, VersionVector } from '../../node/replica.ts';
+import type { Cancel } from '../../node/runtime/host.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 
 /**
- * Reliable broadcast. Plumtree (`plumtree.ts`) pushes each broadcast along a spanning tree, anti-entropy repairs what
- * the tree missed, and a hold-back queue (`causal.ts`) can add causal order.
+ * Gossip brings every edit to every node, although each node only talks to its neighbours, and messages get lost.
  *
- * Invariant: an incarnation delivers each broadcast at most once.
+ * 1. Push. A node that makes an edit, or is pushed a new one, passes it on to its neighbours. That's fast, but an edit
+ *    can get stuck at a lossy link or a partition.
+ * 2. Anti-entropy (Demers and others, 1987). Once a second, a node sends one neighbour a digest, which says what it has
+ *    seen. The neighbour answers with a repair: the edits that are missing. That's slow, but it misses nothing.
+ * 3. Causal delivery (Birman, Schiper and Stephenson, 1991). An answer can overtake its question on another path. So an
+ *    edit is held back until its causes have been delivered: the edits that its author had seen. If they take too
+ *    long, it's dropped, and a repair brings it again together with them.
+ *
+ * Invariant: `log` has each batch once, after all of its causes. So the vector clock `seen` says exactly what's in it.
  */
 
-export interface Delivery extends HoldBackResult {
-  readonly id: string;
-  /** The node that first broadcast it, however many others passed it on. */
+/** Edits travel in batches: one or more consecutive edits of one author, who numbers them from 1. */
+export interface Batch {
+  readonly author: ReplicaKey;
+  readonly first: number;
+  readonly last: number;
+  /** The edits that its author had seen, as a vector clock. */
+  readonly causes: VersionVector;
+}
+
+/** A `routine` digest is the one of each second. A node sends a `catch-up` when it has reason to think it's behind. */
+export type DigestOccasion = 'routine' | 'catch-up' | 'reply';
+
+export type GossipMessage<B extends Batch> =
+  | { readonly type: 'push'; readonly batch: B }
+  | { readonly type: 'digest'; readonly seen: VersionVector; readonly occasion: DigestOccasion }
+  | { readonly type: 'repair'; readonly batches: readonly B[] };
+
+/** A batch, and how it has come. */
+export interface Arrival<B extends Batch> {
+  readonly batch: B;
   readonly from: NodeId;
-  readonly payload: Json;
-  /** Metadata that the origin has added to the payload, such as a vector clock. */
-  readonly stamp: Json | undefined;
-  /** How many links it came over; 0 at its origin. */
-  readonly hops: number;
-  /** Whether it's this node's own, or was pushed, requested by a graft, or repaired by anti-entropy. */
-  readonly arrival: ArrivalPath;
+  readonly isRepair: boolean;
 }
 
-export type GossipOptions = Pick<ProtocolOptions, 'antiEntropy' | 'causal'>;
+/**
+ * All that gossip needs of the world. In a tab, `stack.ts` in this folder provides it. That checks signatures on the way
+ * in. On the way out, it saves bytes: it leaves out a push if the neighbour has the batch, or will get it from another.
+ */
+export interface GossipHost<B extends Batch> {
+  neighbours(): readonly NodeId[];
+  randomNeighbour(): NodeId | undefined;
+  send(to: NodeId, message: GossipMessage<B>): void;
+  after(delay: Milliseconds, callback: () => void): Cancel;
+  /** Hands another author's batch to the application, such as the board. Returns false if it doesn't fit there. */
+  deliver(arrival: Arrival<B>): boolean;
+}
 
-/** The least time between two pushes. A single broadcast leaves at once, and a burst is batched. */
-export const PUSH_GAP_MS: Milliseconds = 10;
+/** The time between two routine digests. Lost edits are found within a few of these. */
+export const SYNC_PERIOD_MS: Milliseconds = 1_000;
 
-export class Gossip implements Protocol<GossipMessage> {
-  readonly host: Host<GossipMessage>;
-  readonly store: BroadcastStore;
-  readonly #tree: Plumtree;
-  readonly #antiEntropy: AntiEntropy;
-  readonly #signatures: Signatures;
-  readonly #graftReplies: RepairBudget<Broadcast>;
-  /** Null while causal delivery is off. */
-  #holdBack: HoldBackQueue | null = null;
-  #options: GossipOptions = DEFAULT_OPTIONS;
-  readonly #listeners = new Set<(delivery: Delivery) => void>();
-  /** The pushes that wait for `PUSH_GAP_MS` to pass. */
-  #pushQueue: QueuedPush[] = [];
-  #lastPushAt: Milliseconds = -Infinity;
-  #cancelPushTimer: Cancel | null = null;
-  #isRunning = false;
-  #broadcastCount = 0;
+/** How long a batch is held back before it's dropped. Its causes are usually a few hops behind at most, unless they're lost. */
+export const MAX_HOLD_MS: Milliseconds = 300;
 
-  constructor(host: Host<GossipMessage>) {
-    const store = new BroadcastStore(host.self, host.incarnation, () => host.neighbours());
-    this.host = host;
-    this.store = store;
-    this.#signatures = new Signatures(host, store);
-    this.#graftReplies = new RepairBudget(host, ({ bytes }) => bytes);
-    this.#antiEntropy = new AntiEntropy(host, store, this.#signatures, ({ origin, incarnation, count }) => {
-      host.record('missed', { from: origin, incarnation, count });
-      this.#holdBack?.deliverReady();
+/** Whether a node that has `seen` this much has the author's earlier edits, and all of the batch's causes. */
+export function isDeliverable(batch: Batch, seen: VersionVector): boolean {
+  return (seen.get(batch.author) ?? 0) >= batch.first - 1 && hasSeenAll(seen, batch.causes);
+}
+
+export function hasSeen(seen: VersionVector, batch: Pick<Batch, 'author' | 'last'>): boolean {
+  return (seen.get(batch.author) ?? 0) >= batch.last;
+}
+
+export class Gossip<B extends Batch> {
+  readonly log: B[] = [];
+  /** For each author, how many of its edits are in the log. */
+  readonly seen = new Map<ReplicaKey, number>();
+  /** The batches that wait for a cause, each with the function that cancels its timeout. */
+  readonly heldBack = new Map<Arrival<B>, Cancel>();
+  readonly #host: GossipHost<B>;
+
+  constructor(host: GossipHost<B>) {
+    this.#host = host;
+  }
+
+  /** Starts anti-entropy, which goes on for as long as the node runs. */
+  syncEverySecond(): void {
+    this.#host.after(SYNC_PERIOD_MS, () => {
+      const neighbour = this.#host.randomNeighbour();
+      if (neighbour !== undefined) this.#sendDigest(neighbour, 'routine');
+      this.syncEverySecond();
     });
-    this.#tree = new Plumtree({
-      host,
-      store,
-      hasAntiEntropy: () => this.#antiEntropy.isRunning,
-      push: (broadcast, to, announcedRecipients) => this.#push(broadcast, to, announcedRecipients),
-    });
   }
 
-  start(): void {
-    this.#isRunning = true;
-    this.setOptions(this.#options);
+  /** A new link may lead to the other side of a partition that has just healed. */
+  neighbourUp(neighbour: NodeId): void {
+    this.#sendDigest(neighbour, 'catch-up');
   }
 
-  /** Applies the teacher's options. Changing them at any time loses and duplicates nothing. */
-  setOptions(options: GossipOptions): void {
-    this.#options = options;
-    if (!this.#isRunning) return;
-    const { antiEntropy, causal } = options;
-    if (antiEntropy && !this.#antiEntropy.isRunning) this.#antiEntropy.start();
-    if (!antiEntropy) this.#antiEntropy.stop();
-    if (causal) {
-      this.#holdBack ??= new HoldBackQueue(this.host, this.store, (...all) => this.#deliver(...all));
-      return;
-    }
-    this.#holdBack?.stop();
-    this.#holdBack = null;
+  /** Spreads a batch that this node has made. */
+  publish(batch: B): void {
+    this.append(batch);
+    this.#push(batch, null);
   }
 
-  /** Broadcasts to every node, this one included. Throws if the payload isn't JSON, or is too large. */
-  broadcast(payload: Json, stamp?: Json): { readonly id: string } {
-    assertPayloadFits(payload);
-    const { self: origin, incarnation } = this.host;
-    const sequence = ++this.#broadcastCount;
-    const causes = this.#holdBack === null ? [] : deliveredPrefixes(this.store);
-    const content = { origin, incarnation, sequence, payload: stableCopyOf(payload), causes, ...(stamp && { stamp }) };
-    const signed = { ...content, proof: this.host.sign(signedTextOf(content)), hops: 0 };
-    // The broadcast is this node's own, so it has no neighbour that pushed it (null), and no recipients yet ([]).
-    const broadcast = this.store.add(signed, null)!;
-    this.#tree.receiveNew(broadcast, 'origin', null, []);
-    this.#antiEntropy.noteActivity();
-    this.#deliverOrHold(broadcast, 'origin');
-    return { id: broadcastIdOf(broadcast) };
+  append(batch: B): void {
+    this.log.push(batch);
+    this.seen.set(batch.author, batch.last);
   }
 
-  receive(from: NodeId, message: GossipMessage): void {
+  receive(from: NodeId, message: GossipMessage<B>): void {
     switch (message.type) {
-      case 'tell': // Plumtree's GOSSIP: broadcasts, and `how` they were sent
-        this.#acceptAll(from, message.how, message.broadcasts, message.isVouched);
+      case 'push':
+        this.#receiveBatch({ batch: message.batch, from, isRepair: false });
         return;
-      case 'doubt':
-        this.#signatures.doubters.add(from);
-        return;
-      case 'graft': {
-        const granted = this.#graftReplies.grant(from, this.store.keptIn(message.ranges));
-        this.#sendBroadcasts(
-          from,
-          'graft',
-          granted.map((broadcast) => ({ broadcast })),
-        );
-        return this.#tree.receive(from, message);
-      }
-      case 'have': // Plumtree's IHAVE
-      case 'prune':
-        return this.#tree.receive(from, message);
-      case 'summary':
       case 'digest':
-        return this.#antiEntropy.receiveComparison(from, message);
-      case 'want':
-        return this.#antiEntropy.receiveWant(from, message.ranges);
-      case 'repair': {
-        const newCount = this.#acceptAll(from, 'repair', message.broadcasts, /* isVouched */ true);
-        return this.#antiEntropy.receiveRepair(from, message, newCount);
-      }
+        this.#receiveDigest(from, message.seen, message.occasion);
+        return;
+      case 'repair':
+        for (const batch of message.batches) this.#receiveBatch({ batch, from, isRepair: true });
     }
   }
 
-  neighbourUp(id: NodeId): void {
-    this.#tree.links.neighbourUp();
-    this.#antiEntropy.neighbourUp(id);
+  /** The batches that a node lacks if it has `seen` this much. They're in the order of the log, so causes come first. */
+  missingFrom(seen: VersionVector): B[] {
+    return hasSeenAll(seen, this.seen) ? [] : this.log.filter((batch) => !hasSeen(seen, batch));
   }
 
-  neighbourDown(id: NodeId): void {
-    this.#tree.neighbourDown(id);
-    this.#antiEntropy.neighbourDown(id);
-    this.#signatures.neighbourDown(id);
-    this.#graftReplies.forget(id);
-  }
-
-  /** Frees what is kept of a node that the teacher has removed, and takes none of its broadcasts again. */
-  forgetOrigin(origin: NodeId): void {
-    this.store.forgetOrigin(origin);
-    this.#tree.links.forget(origin);
-    this.#holdBack?.forgetOrigin(origin);
-  }
-
-  resumed(): void {
-    this.#antiEntropy.resumed();
-  }
-
-  onDeliver(listener: (delivery: Delivery) => void): Cancel {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  }
-
-  /** The neighbours that get an origin's broadcasts from this node. */
-  eagerPeers(origin: NodeId): readonly NodeId[] {
-    return this.#tree.links.eagerPeers(origin);
-  }
-
-  /** How much this node keeps, for the simulator's checks of its limits. */
-  inspect() {
-    return { ...this.store.size, held: this.#holdBack?.size ?? 0 };
-  }
-
-  /** @returns how many of the broadcasts were new */
-  #acceptAll(
-    from: NodeId,
-    arrival: GossipMessageOf<'tell'>['how'] | 'repair',
-    broadcasts: readonly WireBroadcast[],
-    isVouched = false,
-  ): number {
-    let newCount = 0;
-    for (const wire of broadcasts) {
-      if (this.store.hasSeen(wire)) {
-        if (arrival === 'eager') this.#tree.receiveDuplicate(this.store.get(wire), wire, from);
-        continue;
-      }
-      const isAuthentic =
-        !this.store.isOwn(wire) && (from === wire.origin || this.#signatures.checkRelayed(from, wire, isVouched));
-      if (isAuthentic && this.#accept(from, arrival, wire)) newCount += 1;
-      // A liar's other signatures would each take time to check.
-      if (!isAuthentic && isVouched) break;
-    }
-    this.#tree.flushPrunes();
-    if (newCount > 0) this.#antiEntropy.noteActivity();
-    return newCount;
-  }
-
-  #accept(from: NodeId, arrival: ArrivalPath, wire: WireBroadcast): boolean {
-    // `sentTo` names the other recipients of this push. Only the tree needs it, so it isn't stored.
-    const { sentTo, ...content } = wire;
-    const copy = { ...content, hops: Math.min(wire.hops + 1, MAX_HOPS) };
-    const pushedBy = arrival === 'repair' ? null : from;
-    const isSignatureChecked = from !== wire.origin;
-    const broadcast = this.store.add(copy, pushedBy, isSignatureChecked);
-    if (broadcast === null) return false;
-    this.#tree.receiveNew(broadcast, arrival, from, sentTo);
-    this.#deliverOrHold(broadcast, arrival);
-    return true;
-  }
-
-  /** Pushes at once, or in the next batch if the last push has only just left. */
-  #push(broadcast: Broadcast, to: readonly NodeId[], announcedRecipients: readonly NodeId[]): void {
-    if (to.length === 0) return;
-    const { bytes } = broadcast;
-    if (this.#pushQueue.reduce((sum, queued) => sum + queued.broadcast.bytes, bytes) > MAX_BATCH_BYTES)
-      this.#flushPushes();
-    this.#pushQueue.push({ broadcast, announcedRecipients, to });
-    const waitMs = this.#lastPushAt + PUSH_GAP_MS - this.host.monotonic();
-    if (waitMs <= 0) this.#flushPushes();
-    else this.#cancelPushTimer ??= this.host.after(waitMs, () => this.#flushPushes());
-  }
-
-  #flushPushes(): void {
-    const pushQueue = this.#pushQueue;
-    this.#pushQueue = [];
-    this.#lastPushAt = this.host.monotonic();
-    this.#cancelPushTimer?.();
-    this.#cancelPushTimer = null;
-    for (const id of new Set(pushQueue.flatMap(({ to }) => to)))
-      this.#sendBroadcasts(
-        id,
-        'eager',
-        pushQueue.filter(({ to }) => to.includes(id)),
-      );
-  }
-
-  #sendBroadcasts(to: NodeId, how: GossipMessageOf<'tell'>['how'], pushes: readonly Push[]): void {
-    const isVouched = this.#signatures.doubters.has(to);
-    const sendable = pushes.filter(({ broadcast }) => !isVouched || this.#signatures.canVouchFor(broadcast));
-    for (const part of splitIntoMessages(sendable, ({ broadcast }) => broadcast.bytes)) {
-      const broadcasts = part.map(({ broadcast, announcedRecipients }) => toWire(broadcast, announcedRecipients));
-      this.host.send(to, { type: 'tell', how, broadcasts, ...(isVouched && { isVouched }) });
+  #push(batch: B, from: NodeId | null): void {
+    for (const neighbour of this.#host.neighbours()) {
+      if (neighbour !== from) this.#host.send(neighbour, { type: 'push', batch });
     }
   }
 
-  #deliverOrHold(broadcast: Broadcast, arrival: ArrivalPath): void {
-    if (this.#holdBack === null) this.#deliver(broadcast, arrival, { heldMs: 0, outOfOrder: false });
-    else this.#holdBack.add(broadcast, arrival);
+  #receiveBatch(arrival: Arrival<B>): void {
+    const { batch, from, isRepair } = arrival;
+    // A second copy ends here. Otherwise a batch would go round in circles for ever.
+    if (hasSeen(this.seen, batch)) return;
+    if (!isDeliverable(batch, this.seen)) return this.#holdBack(arrival);
+    if (!this.#host.deliver(arrival)) return;
+    this.append(batch);
+    // A repair may be old news to everybody else, so it isn't pushed on. Those who lack it will send digests.
+    if (!isRepair) this.#push(batch, from);
+    // Held batches may have waited for this one. They get a step of their own, so that this sender isn't charged for them.
+    if (this.heldBack.size > 0) this.#host.after(0, () => this.#releaseHeldBack());
   }
 
-  #deliver(broadcast: Broadcast, arrival: ArrivalPath, holdBackResult: HoldBackResult): void {
-    const { origin: from, sequence, hops, payload, stamp } = broadcast;
-    const id = broadcastIdOf(broadcast);
-    const { heldMs, outOfOrder } = holdBackResult;
-    this.store.source(broadcast)?.delivered.add(sequence);
-    this.host.record('deliver', { id, from, hops, by: arrival, heldMs });
-    if (outOfOrder) this.host.record('overdue', { id, from, heldMs });
-    for (const listener of this.#listeners) listener({ id, from, payload, stamp, hops, arrival, ...holdBackResult });
+  #sendDigest(to: NodeId, occasion: DigestOccasion): void {
+    this.#host.send(to, { type: 'digest', seen: this.seen, occasion });
+  }
+
+  #receiveDigest(from: NodeId, theirs: VersionVector, occasion: DigestOccasion): void {
+    const missing = this.missingFrom(theirs);
+    if (missing.length > 0) this.#host.send(from, { type: 'repair', batches: missing });
+    // If the neighbour has something that this node lacks, a digest in reply gets that repaired, too.
+    if (occasion !== 'reply' && !hasSeenAll(this.seen, theirs)) this.#sendDigest(from, 'reply');
+  }
+
+  #holdBack(arrival: Arrival<B>): void {
+    const cancelTimeout = this.#host.after(MAX_HOLD_MS, () => {
+      // The batch is dropped. Its sender has delivered it, so it has the causes too, and can repair them all.
+      this.heldBack.delete(arrival);
+      this.#sendDigest(arrival.from, 'catch-up');
+    });
+    this.heldBack.set(arrival, cancelTimeout);
+  }
+
+  #releaseHeldBack(): void {
+    for (const [arrival, cancelTimeout] of this.heldBack) {
+      if (!isDeliverable(arrival.batch, this.seen)) continue;
+      cancelTimeout();
+      this.heldBack.delete(arrival);
+      this.#receiveBatch(arrival);
+    }
   }
 }
-
-/** Thrown for a payload that can't be sent. The message says why. */
-export class UnfitPayload extends Error {
-  override readonly name = 'UnfitPayload';
-}
-
-function assertPayloadFits(payload: unknown): void {
-  if (!isJson(payload)) {
-    throw new UnfitPayload(
-      'Only plain JSON fits into a broadcast: null, true, false, finite numbers, text, and arrays and objects of these. No key may be ‘constructor’, ‘prototype’ or ‘__proto__’. Take out everything else.',
-    );
-  }
-  const bytes = encodedBytes(payload);
-  if (bytes > MAX_PAYLOAD_BYTES) {
-    throw new UnfitPayload(
-      `This payload takes ${bytes} bytes and a broadcast carries ${MAX_PAYLOAD_BYTES}. Send less, or in parts.`,
-    );
-  }
-}
-
-interface Push {
-  readonly broadcast: Broadcast;
-  readonly announcedRecipients?: readonly NodeId[];
-}
-
-interface QueuedPush extends Push {
-  readonly to: readonly NodeId[];
-}
-
-export const gossip: ProtocolDefinition<GossipMessage, Gossip> = {
-  name: 'gossip',
-  version: 11,
-  schema: gossipSchema,
-  lane: 'stream',
-  create: (host) => new Gossip(host),
-};

@@ -1,47 +1,34 @@
 import * as v from 'valibot';
-import { TICKS_PER_INCARNATION } from '../../node/clocks/event-clock.ts';
-import { arrayUpTo } from '../../node/wire/bounds.ts';
-import { bytesUpTo, MAX_PROOF_BYTES, payloadSchema } from '../../node/wire/schema.ts';
-import { MAX_ROOM_CAPACITY, MAX_KNOWN_NODES } from '../../node/room-size.ts';
-import { incarnationSchema, nodeIdSchema } from '../../node/wire/signaling-messages.ts';
+import { MAX_EDITS, MAX_REPLICAS, type Replica, replicaSchema } from '../../node/replica.ts';
+import { MAX_ROOM_CAPACITY } from '../../node/room-size.ts';
+import { arrayUpTo, integerBetween } from '../../node/wire/bounds.ts';
+import { bytesUpTo, MAX_PROOF_BYTES } from '../../node/wire/schema.ts';
+import { MAX_EDITION } from '../../room/protocol-options.ts';
+
+/** Gossip's messages as they're sent: the three of `gossip.ts`, and those of the layers around it. */
+
+/** The most bytes of batches in one message, so that no message blocks a link for long. */
+export const MAX_MESSAGE_BYTES = 64 * 1024;
 
 /**
- * The messages of reliable broadcast: those of Plumtree, which pushes broadcasts along a spanning tree, and those of
- * anti-entropy, which repairs what the tree has missed. A source is one incarnation of one node, and numbers its
- * broadcasts from 1.
+ * The most batches in one message. Each signature takes a millisecond to check, and five on an old phone, so more would
+ * block the page.
  */
-
-/** Enough for a long text or a small drawing. Every node forwards a payload, so a class of 12 carries it 11 times. */
-export const MAX_PAYLOAD_BYTES = 64 * 1024;
-
-/** Enough for a broadcast's `stamp` to hold a vector clock with an entry for each node of the largest class. */
-export const MAX_STAMP_BYTES = 4 * 1024;
-
-/** How many sources (incarnations of nodes) a node remembers. */
-export const MAX_SOURCES = MAX_KNOWN_NODES;
-
-/** The most bytes of broadcasts in one message, so that no message blocks a link for long. */
-export const MAX_BATCH_BYTES = 64 * 1024;
-
-/**
- * The most broadcasts in one message. Each signature takes a millisecond to check, and five on an old phone, so more
- * would block the page.
- */
-export const MAX_BATCH_ITEMS = 32;
+export const MAX_MESSAGE_ITEMS = 32;
 
 /** Cuts a list into parts that fit into a message each. */
 export function splitIntoMessages<Item>(
   items: readonly Item[],
   bytesOf: (item: Item) => number,
-  maxItems = MAX_BATCH_ITEMS,
+  maxItems = MAX_MESSAGE_ITEMS,
 ): Item[][] {
   const parts: Item[][] = [];
-  let freeBytes = 0;
+  let freeBytes = -1;
   for (const item of items) {
     const bytes = bytesOf(item);
     if (bytes > freeBytes || parts.at(-1)!.length === maxItems) {
       parts.push([]);
-      freeBytes = MAX_BATCH_BYTES;
+      freeBytes = MAX_MESSAGE_BYTES;
     }
     parts.at(-1)!.push(item);
     freeBytes -= bytes;
@@ -49,90 +36,107 @@ export function splitIntoMessages<Item>(
   return parts;
 }
 
-/**
- * The most ranges of sequence numbers in one message. Even after a split there are usually fewer gaps than this, and
- * further ranges go into a later message.
- */
-export const MAX_RANGES = 256;
+/** The most edits in one batch. Even the shortest edits fill a message before there are this many. */
+export const MAX_BATCH_EDITS = 2_048;
 
-/** The most ranges of each source in a digest. Later ranges are listed once the gaps before them are closed. */
-export const MAX_DIGEST_RANGES = 8;
+/** A larger batch wouldn't fit into a node's storage. */
+const MAX_BATCH_BYTES = 640 * 1024;
 
-/** The most nodes in a broadcast's `sentTo`. */
-export const MAX_NAMED_RECIPIENTS = MAX_ROOM_CAPACITY;
+/** A SHA-256 hash is cut to this length, at which a collision is still too hard to find. */
+export const HASH_BYTES = 16;
 
-/** Beyond this, hops are no longer counted. */
-export const MAX_HOPS = 65_535;
+/** `node` and `incarnation`, which name an author. */
+const authorEntries = replicaSchema.entries;
+const numberSchema = integerBetween(1, MAX_EDITS);
+const hashSchema = bytesUpTo(HASH_BYTES);
 
-/** A broadcast's number within its source. Its limit is the most events that a vector clock counts per incarnation. */
-const sequence = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(TICKS_PER_INCARNATION));
-const naturalNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const source = { origin: nodeIdSchema, incarnation: incarnationSchema };
+/** An entry of a version vector: how many of this author's edits a node has. */
+export type EditCount = Replica & { readonly count: number };
 
-const range = v.object({ first: sequence, last: sequence });
-const sourceRange = v.object({ ...source, first: sequence, last: sequence });
-const ranges = arrayUpTo(sourceRange, MAX_RANGES);
-/** All of one source's broadcasts, from 1 up to a number. */
-const prefix = v.object({ ...source, upTo: sequence });
-const prefixes = arrayUpTo(prefix, MAX_SOURCES);
-/** The sequence numbers that a node has of one source: all up to `upTo`, and the ranges `beyond` the first gap. */
-const sourceDigest = v.object({ ...source, upTo: naturalNumber, beyond: arrayUpTo(range, MAX_DIGEST_RANGES) });
-const origins = arrayUpTo(nodeIdSchema, MAX_SOURCES);
-
-const broadcastSchema = v.object({
-  ...source,
-  sequence,
-  payload: payloadSchema(MAX_PAYLOAD_BYTES),
-  /** Metadata that a protocol on top of gossip adds to the payload, such as a vector clock. It's signed, too. */
-  stamp: v.optional(payloadSchema(MAX_STAMP_BYTES)),
-  /** The broadcasts that its origin had delivered before; empty while causal delivery is off. */
-  causes: prefixes,
-  /** The origin's signature. */
-  proof: bytesUpTo(MAX_PROOF_BYTES),
-  /** How many links the sender's copy came over. */
-  hops: v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(MAX_HOPS)),
-  /**
-   * All nodes to which the sender pushes this broadcast, so that they don't send it to each other. Empty if they're the
-   * same as for the origin's last broadcast.
-   */
-  sentTo: arrayUpTo(nodeIdSchema, MAX_NAMED_RECIPIENTS),
+/** What gossip reads of an edit. The rest is the application's. */
+export const causalEditSchema = v.object({
+  ...authorEntries,
+  number: numberSchema,
+  /** Edits that its author had seen. Its own earlier ones, and the causes of these causes, may be left out. */
+  causes: arrayUpTo(v.object({ ...authorEntries, count: numberSchema }), MAX_REPLICAS),
 });
-const broadcasts = arrayUpTo(broadcastSchema, MAX_BATCH_ITEMS);
+export type CausalEdit = v.InferOutput<typeof causalEditSchema>;
+
+/**
+ * A batch's head: its author, the numbers of its first and last edit, a hash of those edits and of the author's
+ * previous batch, and the author's signature of all this (`proof`).
+ */
+export const headSchema = v.object({
+  ...authorEntries,
+  first: numberSchema,
+  last: numberSchema,
+  hash: hashSchema,
+  proof: bytesUpTo(MAX_PROOF_BYTES),
+});
+export type BatchHead = v.InferOutput<typeof headSchema>;
+export const headsSchema = arrayUpTo(headSchema, MAX_MESSAGE_ITEMS);
+
+const batchSchema = v.object({
+  ...headSchema.entries,
+  /** Each edit is kept as its author encoded it, so that every node hashes and reads the same bytes. */
+  edits: v.pipe(
+    arrayUpTo(bytesUpTo(MAX_BATCH_BYTES), MAX_BATCH_EDITS),
+    v.check((edits) => edits.reduce((sum, { length }) => sum + length, 0) <= MAX_BATCH_BYTES, 'too many bytes'),
+  ),
+});
+export type WireBatch = v.InferOutput<typeof batchSchema>;
+export const batchesSchema = arrayUpTo(batchSchema, MAX_MESSAGE_ITEMS);
+
+/** About the size of a batch without its edits and its signature. */
+const BATCH_OVERHEAD_BYTES = 100;
+
+/** An estimate, because encoding a batch once more for each neighbour would slow down every edit. */
+export function bytesOf({ edits, proof }: WireBatch): number {
+  return edits.reduce((sum, { length }) => sum + length, BATCH_OVERHEAD_BYTES + proof.length);
+}
+
+/** These are lists, because the names of their fields would be half of the bytes of an offer or a digest. */
+const authorItems = [authorEntries.node, authorEntries.incarnation] as const;
+const authorsSchema = arrayUpTo(v.tuple(authorItems), MAX_MESSAGE_ITEMS);
+
+export const digestSchema = v.object({
+  /** For each author: how many of its edits the sender has, and the hash of the last batch. */
+  chains: arrayUpTo(v.tuple([...authorItems, numberSchema, hashSchema]), MAX_REPLICAS),
+  /** The authors whose edits the sender has dropped, because they signed contradicting batches (a fork). */
+  forked: arrayUpTo(replicaSchema, MAX_REPLICAS),
+});
+export type Digest = v.InferOutput<typeof digestSchema>;
+
+/** Counts how often the log has been begun anew, as when the teacher clears the board. */
+export const editionSchema = integerBetween(0, MAX_EDITION);
+
+/** Every message says which edition it's about. 0 is left out to save bytes. */
+const edition = v.exactOptional(editionSchema);
 
 export const gossipSchema = v.variant('type', [
-  /** Plumtree's GOSSIP: broadcasts that are pushed over an eager link, or sent in reply to a graft. */
   v.object({
-    type: v.literal('tell'),
-    how: v.picklist(['eager', 'graft']),
-    broadcasts,
-    /** The sender has checked their signatures. It only says so after a `doubt`. */
-    isVouched: v.exactOptional(v.literal(true)),
+    type: v.literal('push'),
+    edition,
+    batches: batchesSchema,
+    /** All nodes to which the sender pushes its own batches. It's left out while they stay the same. */
+    recipients: v.exactOptional(arrayUpTo(authorEntries.node, MAX_ROOM_CAPACITY)),
   }),
-  /** You have brought me a false signature, so vouch for what you push from now on. */
-  v.object({ type: v.literal('doubt') }),
-  /** Plumtree's IHAVE: I have these broadcasts, and I didn't send them to you. */
-  v.object({ type: v.literal('have'), ranges }),
-  /** Plumtree's GRAFT: send me these broadcasts, and from now on every broadcast of these origins. */
-  v.object({ type: v.literal('graft'), origins, ranges }),
-  /** Plumtree's PRUNE: stop pushing me the broadcasts of these origins, because another node does. */
-  v.object({ type: v.literal('prune'), origins }),
-  /** Anti-entropy: a hash of the sequence numbers that I have, and how many they are. */
-  v.object({ type: v.literal('summary'), hash: naturalNumber, count: naturalNumber }),
-  /** Anti-entropy: the sequence numbers that I have. Unless it `isReply` to a digest, the receiver may send its own. */
-  v.object({ type: v.literal('digest'), sources: arrayUpTo(sourceDigest, MAX_SOURCES), isReply: v.boolean() }),
-  /** Anti-entropy: send me these broadcasts. */
-  v.object({ type: v.literal('want'), ranges }),
-  /** Anti-entropy: some of the wanted broadcasts, whether there are more, and which are no longer kept. */
-  v.object({ type: v.literal('repair'), broadcasts, hasMore: v.boolean(), lost: prefixes }),
+  v.object({ type: v.literal('digest'), edition, ...digestSchema.entries, isReply: v.boolean() }),
+  /** A long repair comes in parts. If it `hasMore`, the receiver sends another digest for the rest. */
+  v.object({ type: v.literal('repair'), edition, batches: batchesSchema, hasMore: v.boolean() }),
+  /** Evidence of a fork: two heads that contradict each other, or one that contradicts the receiver's digest. */
+  v.object({ type: v.literal('evidence'), edition, heads: headsSchema }),
+  /** Stands for the sender's digest. A receiver whose own digest has another checksum sends that. */
+  v.object({ type: v.literal('checksum'), edition, checksum: hashSchema }),
+  /** Plumtree's IHAVE: the sender has these authors' edits up to these numbers, and pushes them on request. */
+  v.object({
+    type: v.literal('offer'),
+    edition,
+    counts: arrayUpTo(v.tuple([...authorItems, numberSchema]), MAX_MESSAGE_ITEMS),
+  }),
+  /** Plumtree's GRAFT asks the receiver to push these authors' batches, from the offered one on. PRUNE asks it to stop. */
+  v.object({ type: v.literal('graft'), edition, authors: authorsSchema }),
+  v.object({ type: v.literal('prune'), edition, authors: authorsSchema }),
 ]);
-export type GossipMessage = v.InferOutput<typeof gossipSchema>;
-export type GossipMessageOf<Type extends GossipMessage['type']> = Extract<GossipMessage, { type: Type }>;
-
-export type WireBroadcast = v.InferOutput<typeof broadcastSchema>;
-export type SourceDigest = v.InferOutput<typeof sourceDigest>;
-/** Consecutive sequence numbers, both ends included. */
-export type SequenceRange = Readonly<v.InferOutput<typeof range>>;
-export type SourceRange = Readonly<v.InferOutput<typeof sourceRange>>;
-export type SourcePrefix = Readonly<v.InferOutput<typeof prefix>>;
-export type BroadcastSource = Pick<SourceRange, 'origin' | 'incarnation'>;
-export type BroadcastRef = Pick<WireBroadcast, 'origin' | 'incarnation' | 'sequence'>;
+export type WireMessage = v.InferOutput<typeof gossipSchema>;
+export type WireMessageOf<Type extends WireMessage['type']> = Extract<WireMessage, { type: Type }>;

@@ -314,18 +314,6 @@ export function clampToField(action: BoardAction, engine: MergeEngine): BoardAct
   }
 }
 
-/** Makes a function that decodes what `encodeBody` has written, and returns null if that doesn't fit the schema. */
-export function decoderOf<Decoded>(
-  schema: v.GenericSchema<unknown, Decoded>,
-): (operation: EngineOperation) => Decoded | null {
-  return (operation) => {
-    const body = decodeBody(operation);
-    if (!body.ok) return null;
-    const parsed = v.safeParse(schema, body.value, { abortEarly: true });
-    return parsed.success ? parsed.output : null;
-  };
-}
-
 /** The ids of the edits whose items or values are visible in a field. */
 export function editsIn(engine: MergeEngine, kind: FieldKind, key: string): ReadonlySet<EditId> {
   return new Set(engine.read(fieldId({ kind, key }), kind).atoms.map(({ edit }) => edit));

@@ -12,13 +12,15 @@
  */
 
 export interface Timestamp {
-  /** By the writer's own clock, which may be wrong. */
+  /** What the writer's own clock read when it wrote. That clock may be wrong. */
   readonly timeMs: number;
-  /** With a hybrid logical clock, this orders writes within one millisecond. With a wall clock, it's 0. */
+  /** It's 0 in the live class. Clocks that also count events (hybrid logical clocks) order equal times by it. */
   readonly logical: number;
-  /** The writer, how often it has started, and its count of writes since then. No two writes have all three in common. */
+  /** The writer's id. */
   readonly node: string;
+  /** How often the writer has started. */
   readonly incarnation: number;
+  /** Counts the writer's edits since that start. So no two writes have the same timestamp. */
   readonly number: number;
 }
 

@@ -1,11 +1,10 @@
 import * as v from 'valibot';
-import { encodeBody } from '../../node/wire/frame.ts';
+import { encodeBody, decoderOf } from '../../node/wire/frame.ts';
 import { placeSchema } from './crdt/crdt-engine.ts';
 import { type SequenceElement, Sequence } from './crdt/sequence.ts';
 import {
   atomSchema,
   MergeEngine,
-  decoderOf,
   type Atom,
   type FieldContent,
   type EngineContext,

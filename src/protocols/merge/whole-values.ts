@@ -1,15 +1,8 @@
 import * as v from 'valibot';
 import { integerBetween } from '../../node/wire/bounds.ts';
 import { MAX_LOGICAL, MAX_PHYSICAL, type HybridClock, type HybridTime } from '../../node/clocks/hybrid.ts';
-import { encodeBody } from '../../node/wire/frame.ts';
-import {
-  MergeEngine,
-  decoderOf,
-  type Atom,
-  type FieldContent,
-  type EngineOperation,
-  type EditOutcome,
-} from './engine.ts';
+import { encodeBody, decoderOf } from '../../node/wire/frame.ts';
+import { MergeEngine, type Atom, type FieldContent, type EngineOperation, type EditOutcome } from './engine.ts';
 import {
   fieldIdOf,
   editIdOf,

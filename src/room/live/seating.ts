@@ -59,14 +59,6 @@ export const hasWire = (wires: readonly Wire[], [a, b]: Wire): boolean => wires.
 /** The two seats that a link joins. */
 export const endSeatsOf = ({ route }: Pick<LiveLink, 'route'>): Wire => wire(route[0]!, route.at(-1)!);
 
-/** The nodes above and below one, at the other ends of its own links. */
-export function columnNeighboursOf(self: NodeId, ownLinks: readonly LiveLink[]): NodeId[] {
-  return ownLinks.flatMap((link) => {
-    const [a, b] = endSeatsOf(link);
-    return placeOf(a).column === placeOf(b).column ? link.ends.filter((id) => id !== self) : [];
-  });
-}
-
 /** A wall from top to bottom, with about half of the columns on each side. */
 export function middleWall(seatCount: number): Wire[] {
   const firstOnRight = Math.ceil((rowsOf(seatCount)[0]?.length ?? 0) / 2);

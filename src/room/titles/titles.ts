@@ -162,9 +162,6 @@ const OPTION_TITLES: {
   hidden: () => 'changes which words are hidden',
   fullMeshUpTo: ({ fullMeshUpTo }) => `links all to all up to ${fullMeshUpTo} nodes`,
   activeView: ({ activeView }) => `gives each node ${activeView} neighbours`,
-  antiEntropy: ({ antiEntropy }) =>
-    antiEntropy ? 'lets neighbours compare what they have' : 'stops neighbours comparing',
-  causal: ({ causal }) => (causal ? 'delivers causes before effects' : 'delivers as it comes'),
   inTeams: ({ inTeams }) => (inTeams ? 'plays in teams' : 'plays as a whole class'),
   choiceTime: ({ choiceTime }) =>
     `gives ${{ usual: 'the usual', double: 'twice the', unlimited: 'unlimited' }[choiceTime]} time for choices`,

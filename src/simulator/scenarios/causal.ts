@@ -1,10 +1,10 @@
 import { type CheckedBroadcast, checkCausalDelivery } from '../checkers/causal-delivery.ts';
-import { MAX_HELD_MS } from '../../protocols/gossip/causal.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { ALL_FAULTS } from '../fault.ts';
-import { componentsOf } from '../../node/network/connected-components.ts';
-import { survivorGraph, type Scenario, survivors, type Violation } from './scenario.ts';
+import { type Scenario, survivors, type Violation } from './scenario.ts';
 import {
+  CATCHING_UP_MS,
+  FIRST_HEALED_VALUE,
   missingBroadcasts,
   gossipSafety,
   type BroadcastAction,
@@ -20,24 +20,17 @@ const REPLY_WITHIN_MS: Milliseconds = 400;
 /** Added to a broadcast's value to give that of its reply, so that values stay unique. */
 const REPLY_VALUE_OFFSET = 10_000;
 
-/** Each broadcast carries a unique number, its value. Those made after the faults have this value or a higher one. */
-const FIRST_FINAL_VALUE = 1_000_000;
-
-/** The time that anti-entropy gets after the faults, besides the longest wait for a missing cause. */
-const CATCHING_UP_MS: Milliseconds = 10_000;
-
 /**
- * A simulation test of gossip with causal delivery: every node delivers causes before their effects, unless it reports
- * that it gave up waiting for a cause. Faults and broadcasts last `safetyMs`. Then the faults heal, and within
- * `livenessMs` all connected nodes must have the same broadcasts.
+ * A simulation test of gossip's causal delivery: every node delivers causes before their effects. Faults and broadcasts
+ * last `safetyMs`. Then the faults heal, and within `livenessMs` all connected nodes must have the same broadcasts.
  */
 export const causalScenario: Scenario<GossipNode, BroadcastAction> = {
   name: 'causal',
   faults: ALL_FAULTS,
   safetyMs: 30_000,
-  livenessMs: MAX_HELD_MS + CATCHING_UP_MS,
+  livenessMs: CATCHING_UP_MS,
 
-  protocols: (node) => addGossip(node, { antiEntropy: true, causal: true }),
+  protocols: (node) => addGossip(node),
 
   operate(run, index, value) {
     const { members, time } = run.cluster;
@@ -51,16 +44,12 @@ export const causalScenario: Scenario<GossipNode, BroadcastAction> = {
   healed(run) {
     // Run the callbacks that are due now, which tell nodes that their links have reopened.
     run.cluster.time.runFor(0);
-    for (const { index } of survivors(run)) broadcastAndRecord(run, index, FIRST_FINAL_VALUE + index);
+    for (const { index } of survivors(run)) broadcastAndRecord(run, index, FIRST_HEALED_VALUE + index);
   },
 
   safety: (run) => [...gossipSafety(run), ...orderViolations(run)],
 
-  liveness: (run) =>
-    componentsOf(survivorGraph(run)).flatMap((component) => {
-      const delivered = component.flatMap((index) => run.cluster.members[index]!.protocols.delivered);
-      return missingBroadcasts(run, component, new Set(delivered.map(({ id }) => id)));
-    }),
+  liveness: missingBroadcasts,
 };
 
 /**
@@ -73,17 +62,14 @@ function orderViolations({ cluster, history }: GossipRun): Violation[] {
     return { id, from: asNodeId(parseBroadcastId(id).source), vector };
   });
   return cluster.members.flatMap(({ protocols: { delivered } }, index): Violation[] => {
-    const reportedOutOfOrder = new Set(delivered.filter(({ outOfOrder }) => outOfOrder).map(({ id }) => id));
     const ids = delivered.map(({ id }) => id);
     const deliveries = new Map([[asNodeId(String(index)), ids]]);
-    return checkCausalDelivery({ broadcasts, deliveries })
-      .filter(({ message }) => !reportedOutOfOrder.has(message))
-      .map((causalViolation) => {
-        const { violation, message } = causalViolation;
-        const cause = 'cause' in causalViolation ? ` for ${causalViolation.cause}` : '';
-        const text = `node ${index} delivered ${message}: ${violation}${cause}`;
-        return { rule: 'causes come before their effects', text };
-      });
+    return checkCausalDelivery({ broadcasts, deliveries }).map((causalViolation) => {
+      const { violation, message } = causalViolation;
+      const cause = 'cause' in causalViolation ? ` for ${causalViolation.cause}` : '';
+      const text = `node ${index} delivered ${message}: ${violation}${cause}`;
+      return { rule: 'causes come before their effects', text };
+    });
   });
 }
 

@@ -1,20 +1,24 @@
-import { componentsOf } from '../../node/network/connected-components.ts';
 import { DEFAULT_OPTIONS, type ProtocolOptions } from '../../room/protocol-options.ts';
-import type { Delivery, GossipOptions } from '../../protocols/gossip/gossip.ts';
 import { LINK_CLOSED } from '../../protocols/membership/membership.ts';
 import { addNodeProtocols, applyOptions, type NodeProtocols } from '../../protocols/node-protocols.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { ALL_FAULTS } from '../fault.ts';
 import type { Random } from '../../node/runtime/random.ts';
-import { survivorGraph, type ScenarioRun, type Scenario, survivors, type Violation } from './scenario.ts';
-import { missingBroadcasts, gossipSafety, type BroadcastAction, broadcastAndRecord } from './gossip.ts';
+import { type ScenarioRun, type Scenario, survivors, type Violation } from './scenario.ts';
+import {
+  addGossip,
+  FIRST_HEALED_VALUE,
+  type GossipNode,
+  missingBroadcasts,
+  gossipSafety,
+  type BroadcastAction,
+  broadcastAndRecord,
+} from './gossip.ts';
 import { membershipScenario } from './membership.ts';
 import { maxLinksOf, overlayScenario } from './overlay.ts';
 
 /** A node with all protocols that a student's browser tab runs, and what this scenario's checks remember about it. */
-interface ClassNode extends NodeProtocols {
-  readonly options: GossipOptions;
-  readonly delivered: Delivery[];
+interface ClassNode extends NodeProtocols, GossipNode {
   /** For the membership checks: each node's incarnation and count of refuted suspicions, as this node last saw them. */
   readonly lastStatuses: Map<NodeId, { readonly incarnation: number; readonly refutations: number }>;
   /** How many links the node may have, once the faults are over. */
@@ -28,14 +32,9 @@ type ClassRun = ScenarioRun<ClassNode, BroadcastAction>;
 /** Test runs have more nodes than this, so each node only links to some others. */
 const FULL_MESH_UP_TO = 3;
 
-/** Each broadcast carries a unique number, its value. Those made after the faults have this value or a higher one. */
-const FIRST_HEALED_VALUE = 1_000_000;
-
 /** Switching from the most neighbours to the fewest makes every node drop some links. */
 const MIN_NEIGHBOURS = 2;
 const MAX_NEIGHBOURS = 5;
-
-const CAUSAL_DELIVERY_PROBABILITY = 0.3;
 
 /**
  * Each operation draws a number from 0 to 1. Below the first threshold, the teacher changes the protocols' options.
@@ -63,15 +62,13 @@ export const classScenario: Scenario<ClassNode, BroadcastAction> = {
   protocols(node, _incarnation, _index, optionsRandom, links) {
     const options = drawOptions(optionsRandom);
     const nodeProtocols = addNodeProtocols(node, links);
-    const delivered: Delivery[] = [];
-    nodeProtocols.gossip.onDeliver((delivery) => delivered.push(delivery));
     const suspectedByLink: NodeId[] = [];
     nodeProtocols.membership.onVerdict(({ id, reason }) => {
       if (reason === LINK_CLOSED) suspectedByLink.push(id);
     });
     applyOptions(nodeProtocols, options);
     const maxLinks = maxLinksOf(options);
-    return { ...nodeProtocols, options, delivered, lastStatuses: new Map(), maxLinks, suspectedByLink };
+    return { ...nodeProtocols, ...addGossip(node), lastStatuses: new Map(), maxLinks, suspectedByLink };
   },
 
   operate(run, index, value) {
@@ -96,7 +93,7 @@ export const classScenario: Scenario<ClassNode, BroadcastAction> = {
   liveness(run) {
     const violations = [...overlayScenario.liveness(run), ...membershipScenario.liveness(run)];
     if (violations.length > 0) return violations;
-    return [...falseSuspicions(run), ...undeliveredBroadcasts(run)];
+    return [...falseSuspicions(run), ...missingBroadcasts(run)];
   },
 };
 
@@ -105,7 +102,6 @@ function drawOptions(random: Random): ProtocolOptions {
     ...DEFAULT_OPTIONS,
     fullMeshUpTo: FULL_MESH_UP_TO,
     activeView: MIN_NEIGHBOURS + random.below(1 + MAX_NEIGHBOURS - MIN_NEIGHBOURS),
-    causal: random.next() < CAUSAL_DELIVERY_PROBABILITY,
   };
 }
 
@@ -132,12 +128,4 @@ function falseSuspicions(run: ClassRun): readonly Violation[] {
       text: `node ${index} suspected ${id}`,
     })),
   );
-}
-
-/** With anti-entropy, all nodes of a connected component must get every broadcast that any of them has. */
-function undeliveredBroadcasts(run: ClassRun): readonly Violation[] {
-  return componentsOf(survivorGraph(run)).flatMap((component) => {
-    const delivered = component.flatMap((index) => run.cluster.members[index]!.protocols.delivered);
-    return missingBroadcasts(run, component, new Set(delivered.map(({ id }) => id)));
-  });
 }

@@ -53,7 +53,9 @@ describe.skipIf(firefox === undefined)('a class of both browsers', () => {
     await hold(`netsplit.peers().filter(({ link }) => link === 'open').length === 3`);
     const { id } = await chromium[0]!.call('broadcast', 'from Chromium');
     await hold(`netsplit.delivered().some((said) => said.id === '${id}')`);
-    const said = (await tabs[0]!.evaluate(`netsplit.broadcast('from Firefox').id`)) as string;
+    const said = (await tabs[0]!.evaluate(
+      `Promise.resolve(netsplit.broadcast('from Firefox')).then(({ id }) => id)`,
+    )) as string;
     await Promise.all(chromium.map((student) => student.hasDelivered(said)));
   });
 

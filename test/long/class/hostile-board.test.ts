@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
+import { replicaKeyOf } from '#src/node/replica.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import { type BoardMessage, type BoardMessageOf, HASH_BYTES, type PushedBatch } from '#src/protocols/board/messages.ts';
+import { type WireMessage, type WireMessageOf, HASH_BYTES, type WireBatch } from '#src/protocols/gossip/messages.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import {
   type BoardCost,
@@ -23,7 +24,7 @@ const STUDENTS = 28;
 /** A phone relays more for some authors than for others, so several take turns. */
 const [TYPISTS, KEYS_EACH, KEY_EVERY_MS] = [6, 25, 200];
 
-type Chains = BoardMessageOf<'digest'>['chains'];
+type Chains = WireMessageOf<'digest'>['chains'];
 
 interface Knowledge {
   readonly ids: NodeId[];
@@ -32,19 +33,19 @@ interface Knowledge {
 }
 
 interface Lie {
-  readonly keepsSending?: (knowledge: Knowledge) => BoardMessage[];
+  readonly keepsSending?: (knowledge: Knowledge) => WireMessage[];
   /** What it sends as soon as it's pushed these batches. */
-  readonly passesOn?: (batches: PushedBatch[], knowledge: Knowledge) => BoardMessage;
+  readonly passesOn?: (batches: WireBatch[], knowledge: Knowledge) => WireMessage;
 }
 
 const INVENTED_HASH = new Uint8Array(HASH_BYTES);
 const INVENTED_CHAIN: Chains[number] = [testNodeId(1), 1, 1, INVENTED_HASH];
 
-const digestOf = (chains: Chains): BoardMessage => ({ type: 'digest', chains, forked: [], isReply: false });
+const digestOf = (chains: Chains): WireMessage => ({ type: 'digest', chains, forked: [], isReply: false });
 
-const askForEverything = (chains: Chains, origins: NodeId[]): BoardMessage[] => [
+const askForEverything = (chains: Chains, origins: NodeId[]): WireMessage[] => [
   digestOf([...chains, INVENTED_CHAIN]),
-  { type: 'graft', origins },
+  { type: 'graft', authors: origins.map((id) => [id, 1]) },
   { type: 'repair', batches: [], hasMore: true },
 ];
 
@@ -66,29 +67,33 @@ const LIES: { readonly [story: string]: Lie } = {
       { type: 'checksum', checksum: INVENTED_HASH },
     ],
   },
-  'resets the trees, and has told everybody': {
+  'passes edits on at once, and says that it has pushed to everybody': {
     passesOn: (batches, { ids }) => ({
-      type: 'tell',
-      batches: batches.map((batch) => ({ ...batch, resetsTree: true, hops: 0, sentTo: ids })),
+      type: 'push',
+      batches,
+      recipients: ids,
     }),
   },
 };
 
 function startLying(liar: Student, ids: NodeId[], { keepsSending, passesOn }: Lie): void {
   const board = boardOf(liar);
-  const [send, receive] = [board['send'].bind(board), board.receive.bind(board)];
+  const [send, receive] = [board.host.send, board.receive.bind(board)];
   const history: Chains[] = [];
-  const sendToAll = (message: BoardMessage) => {
-    for (const id of board['host'].neighbours()) send(id, message);
+  const sendToAll = (message: WireMessage) => {
+    for (const id of board.host.neighbours()) send(id, message);
   };
-  board['send'] = () => {};
+  board.host.send = () => {};
   board.receive = (from, message) => {
-    const news = message.type === 'tell' ? message.batches.filter((batch) => board['isNew'](batch)) : [];
+    const news =
+      message.type === 'push'
+        ? message.batches.filter((batch) => batch.last > (board.seen.get(replicaKeyOf(batch)) ?? 0))
+        : [];
     if (passesOn && news.length > 0) sendToAll(passesOn(news, { ids, history }));
     receive(from, message);
   };
   const lieAgain = () => {
-    history.push(board['batches'].digest().chains);
+    history.push(board.gossip.digest().chains);
     keepsSending?.({ ids, history }).forEach(sendToAll);
     liar.page.after(LIE_EVERY_MS, lieAgain);
   };
@@ -134,7 +139,7 @@ async function timeOfHeal(room: VirtualClass, honest: readonly Student[]): Promi
  */
 const MAX_TIMES_USUAL = { bytes: 3.5, checks: 2 };
 
-describe.for(['partial', 'full'])('BOARD-29 in a %s mesh, a phone pays only so much more for a liar who', (mesh) => {
+describe.for(['partial', 'full'])('GOSSIP-8 in a %s mesh, a phone pays only so much more for a liar who', (mesh) => {
   let usual: BoardCost[];
   beforeAll(async () => {
     usual = (await play(mesh === 'full', null)).costs;

@@ -1,75 +1,65 @@
-import type * as causal from '#src/protocols/gossip/causal.ts';
-import type * as gossip from '#src/protocols/gossip/gossip.ts';
-import type * as store from '#src/protocols/gossip/store.ts';
-import { scenario } from './checks.ts';
-import { mutant, type Mutant } from './mutant.ts';
+import { type Check, scenario } from './checks.ts';
+import { onTheBoard } from './merge-mutants.ts';
+import { type Mutant, textMutant } from './mutant.ts';
+
+function inGossip(name: string, file: string, caughtBy: Check, withFaultsOff: Mutant['withFaultsOff']) {
+  return { name, module: `protocols/gossip/${file}`, caughtBy, withFaultsOff };
+}
 
 export const GOSSIP_MUTANTS: readonly Mutant[] = [
-  /** If a copy arrives over a second link, all links are pruned, and no eager one is left. */
-  mutant<typeof gossip>(
-    {
-      name: 'tree-prunes-its-last-link',
-      module: 'protocols/gossip/gossip.ts',
-      caughtBy: scenario('gossip'),
-      withFaultsOff: 'caught',
-    },
-    ({ gossip: definition }) => ({
-      gossip: {
-        ...definition,
-        create: (host) =>
-          definition.create({
-            ...host,
-            send: (to, message) => {
-              const all = message.type === 'prune' ? host.neighbours() : [to];
-              for (const id of all) host.send(id, message);
-            },
-          }),
-      },
-    }),
+  /** If a copy arrives over a second link, the first is pruned too, and no eager one is left. */
+  textMutant(
+    inGossip('tree-prunes-its-last-link', 'tuning/plumtree.ts', scenario('gossip'), 'caught'),
+    'from === tree.parent || ',
+    '',
   ),
 
-  /** When a node syncs, it leaves out its own broadcasts. */
-  mutant<typeof store>(
-    {
-      name: 'entropy-skips-its-own',
-      module: 'protocols/gossip/store.ts',
-      caughtBy: scenario('gossip'),
-      withFaultsOff: 'missed',
-    },
-    ({ BroadcastStore }) => ({
-      BroadcastStore: class extends BroadcastStore {
-        override digest() {
-          return super.digest().filter((source) => !this.isOwn(source));
-        }
-      },
-    }),
+  /** A node keeps to itself what it's pushed, so only anti-entropy spreads it. */
+  textMutant(
+    inGossip('gossip-passes-nothing-on', 'gossip.ts', scenario('gossip'), 'caught'),
+    'if (!isRepair) this.#push(batch, from);',
+    '',
   ),
 
-  /** Neighbours only compare how many broadcasts they have. After a split, that may be equal. */
-  mutant<typeof store>(
-    {
-      name: 'entropy-only-counts',
-      module: 'protocols/gossip/store.ts',
-      caughtBy: scenario('class'),
-      withFaultsOff: 'missed',
-    },
-    ({ BroadcastStore }) => ({
-      BroadcastStore: class extends BroadcastStore {
-        override summary() {
-          return { ...super.summary(), hash: 0 };
-        }
-      },
-    }),
+  /** A node delivers its own broadcasts again when it sends them. */
+  textMutant(
+    inGossip('gossip-delivers-twice', 'broadcasts.ts', scenario('gossip'), 'caught'),
+    'onSigned: () => {},',
+    'onSigned: ({ edits }) => edits.forEach((each) => this.onDeliver(deliveryOf(each))),',
   ),
 
-  /** A broadcast only names its origin's own earlier ones as causes, not those it had received. */
-  mutant<typeof causal>(
-    {
-      name: 'causal-forgets-what-it-heard',
-      module: 'protocols/gossip/causal.ts',
-      caughtBy: scenario('causal'),
-      withFaultsOff: 'caught',
-    },
-    () => ({ deliveredPrefixes: () => [] }),
+  /** When a node repairs, it leaves out its own edits. */
+  textMutant(
+    inGossip('entropy-skips-its-own', 'stack.ts', scenario('gossip'), 'missed'),
+    'message.batches.map(({ wire }) => wire);',
+    'message.batches.map(({ wire }) => wire).filter(({ node }) => node !== this.#host.self);',
+  ),
+
+  /** Neighbours only compare how many authors they know. After a split, that may be equal. */
+  textMutant(
+    inGossip('entropy-only-counts', 'tuning/sync-pacing.ts', scenario('gossip'), 'missed'),
+    '[sortedChains, sortedForked]',
+    '[sortedChains.length, sortedForked]',
+  ),
+
+  /** Repairs leave out the removals, so removed items come back. */
+  textMutant(
+    inGossip('repair-forgets-removals', 'stack.ts', onTheBoard, 'missed'),
+    'message.batches.map(({ wire }) => wire);',
+    `message.batches.filter(({ edits }) => !JSON.stringify(edits).includes('"remove"')).map(({ wire }) => wire);`,
+  ),
+
+  /** A broadcast names none of those that its author had received as its causes. */
+  textMutant(
+    inGossip('causal-forgets-what-it-heard', 'broadcasts.ts', scenario('causal'), 'caught'),
+    'number, causes, payload });',
+    'number, causes: [], payload });',
+  ),
+
+  /** Edits are delivered before those that their authors had seen, which may still be on their way. */
+  textMutant(
+    inGossip('gossip-takes-answers-first', 'gossip.ts', scenario('causal'), 'caught'),
+    ' && hasSeenAll(seen, batch.causes)',
+    '',
   ),
 ];

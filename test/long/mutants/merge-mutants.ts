@@ -1,12 +1,10 @@
-import { decodeEditsOf } from '#src/protocols/board/messages.ts';
-import type * as batches from '#src/protocols/board/batches.ts';
 import type * as engine from '#src/protocols/merge/engine.ts';
-import type * as log from '#src/protocols/board/log.ts';
+import type * as storage from '#src/protocols/board/storage.ts';
 import { scenario } from './checks.ts';
 import { mutant, textMutant, type Mutant } from './mutant.ts';
 
 /** Each run takes a quarter of a second, because every edit goes through four engines and an oracle. */
-const onTheBoard = scenario('board', { sample: 8 });
+export const onTheBoard = scenario('board', { sample: 8 });
 
 /** Bugs of merge rules, of the board beneath them, and of the ledger that judges them. */
 export const MERGE_MUTANTS: readonly Mutant[] = [
@@ -20,25 +18,6 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
     },
     'compareTimestamps(timestamp, this.#latest.timestamp) > 0',
     'timestamp.timeMs >= this.#latest.timestamp.timeMs',
-  ),
-
-  /** Syncs leave out the removals, so removed items come back. */
-  mutant<typeof batches>(
-    {
-      name: 'repair-forgets-removals',
-      module: 'protocols/board/batches.ts',
-      caughtBy: onTheBoard,
-      withFaultsOff: 'missed',
-    },
-    ({ BatchLog }) => ({
-      BatchLog: class extends BatchLog {
-        override missing(digest: Parameters<batches.BatchLog['missing']>[0]) {
-          return super
-            .missing(digest)
-            .filter((batch) => decodeEditsOf(batch)!.every(({ action }) => action.do !== 'remove'));
-        }
-      },
-    }),
   ),
 
   /** Removing an item removes all its additions, even those that the author hadn't seen. */
@@ -67,33 +46,16 @@ export const MERGE_MUTANTS: readonly Mutant[] = [
   ),
 
   /** The board is only in memory. */
-  mutant<typeof log>(
+  mutant<typeof storage>(
     {
       name: 'board-forgets-at-a-restart',
-      module: 'protocols/board/log.ts',
+      module: 'protocols/board/storage.ts',
       caughtBy: onTheBoard,
       withFaultsOff: 'missed',
     },
-    ({ EditStore }) => ({
-      EditStore: class extends EditStore {
-        override append(): void {}
-      },
-    }),
-  ),
-
-  /** Edits are applied before those that their authors had seen, which may still be on their way. */
-  mutant<typeof log>(
-    {
-      name: 'board-takes-answers-first',
-      module: 'protocols/board/log.ts',
-      caughtBy: onTheBoard,
-      withFaultsOff: 'caught',
-    },
-    ({ EditLog }) => ({
-      EditLog: class extends EditLog {
-        override classify(wireEdit: Parameters<log.EditLog['classify']>[0]) {
-          return super.classify({ ...wireEdit, causes: [] });
-        }
+    ({ BoardStorage }) => ({
+      BoardStorage: class extends BoardStorage {
+        override flush(): void {}
       },
     }),
   ),

@@ -257,6 +257,8 @@ test('GRID-1 a partition is one for Raft: the larger side elects, and the old le
   const leader = await live.leaderAmong(room.students.filter((student) => student !== old));
   const now = `${live.placeOf(leader.id)} has a quorum, and leads in term ${stateOf(leader).term}.`;
   await live.says(`${now} ${oldPlace}, the old leader, hasn’t heard of that term.`);
+  // The last follower's report may still be on its way.
+  await room.pass(1_000);
   expect(live.view.panel).toMatchObject({ camps: [{ count: 5, voterCount: 6 }, { role: 'old leader' }] });
   await teacher.next('heal');
   expect(await live.leaderAmong()).toBe(leader);

@@ -65,6 +65,8 @@ test('the other end of a cut knows who did it, and can undo it neither by a tap 
 
 test('without the server, a student cuts and mends all the same, but pulls no plug', async () => {
   const { room, teacher, ada, ben, cem } = await threeWhoMayUnplug();
+  // By then, phones have fetched the code for broadcasts.
+  await room.pass(5_000);
   await room.killServer();
   expect(await ada.act(({ session }) => session.unplugClassmate(ben.id))).not.toBeNull();
   await ada.act(({ session }) => session.setCut(ben.id, true));

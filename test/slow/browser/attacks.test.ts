@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest';
-import { gossip } from '#src/protocols/gossip/gossip.ts';
+import { broadcasts } from '#src/protocols/gossip/broadcasts.ts';
 import { withHash } from '#src/protocols/raft/configuration.ts';
 import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
@@ -67,7 +67,7 @@ describe('a class of four with a teacher, and a student who has the developer to
   });
 
   step('‘Class’ names it, and nobody else, once its classmates have refused a few of its messages', async () => {
-    const chunks = ['a', 'b', 'c'].flatMap((type) => hostile.frames(gossip.name, gossip.version, { type }));
+    const chunks = ['a', 'b', 'c'].flatMap((type) => hostile.frames(broadcasts.name, broadcasts.version, { type }));
     for (const id of ids) await hostile.send(id, 'stream', chunks);
     await teacher.page.keyboard.press('c');
     await sees(teacher.page, 'offender', ids.length, (await hostile.student.call('self')).name);

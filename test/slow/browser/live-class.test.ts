@@ -7,7 +7,8 @@ import { conditionWords, ruleWords } from '#client/views/words/rule-words.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import { decodeBody, decodeFrame } from '#src/node/wire/frame.ts';
 import { LABEL_BYTES, Reassembler } from '#src/node/wire/lane.ts';
-import { boardSchema, decodeEditsOf, type WireEdit } from '#src/protocols/board/messages.ts';
+import { decodeEdit, type WireEdit } from '#src/protocols/board/messages.ts';
+import { gossipSchema } from '#src/protocols/gossip/messages.ts';
 import { editIdOf } from '#src/protocols/merge/edit.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, idsOf, type Student } from '../../support/tabs/classroom.ts';
@@ -167,9 +168,9 @@ async function editsOnChannels(page: Page, room: RoomCode): Promise<Map<string, 
       const labelled = reassembler.accept(Uint8Array.from(chunk));
       const decoded = typeof labelled === 'string' ? null : decodeFrame(labelled.subarray(LABEL_BYTES), room);
       const body = decoded?.ok && decoded.frame.protocol === 'board' ? decodeBody(decoded.frame.body) : null;
-      const message = body?.ok ? v.parse(boardSchema, body.value) : null;
-      if (message?.type !== 'tell' && message?.type !== 'repair') continue;
-      for (const edit of message.batches.flatMap((batch) => decodeEditsOf(batch)!))
+      const message = body?.ok ? v.parse(gossipSchema, body.value) : null;
+      if (message?.type !== 'push' && message?.type !== 'repair') continue;
+      for (const edit of message.batches.flatMap(({ edits }) => edits.map((bytes) => decodeEdit(bytes)!)))
         edits.set(editIdOf({ author: edit, number: edit.number }), edit);
     }
   }

@@ -75,13 +75,13 @@ describe('SIDES-10 in one-list-two-sides, the class is told what became of the h
       action: JSON.stringify(TENT),
       seen,
     };
-    await mallory.act(() => liar['host'].record('edit', edit));
+    await mallory.act(() => liar.host.record('edit', edit));
     expect((await heal()).fates).toEqual(USUAL_FATES);
   });
 
   test('if a student signs the last write for the teacher’s page alone', async () => {
     const { mallory, liar, heal } = await splitClass();
-    liar['send'] = () => {};
+    liar.host.send = () => {};
     await mallory.act(() => void liar.edit(TENT));
     const { fates, tookMs } = await heal();
     expect(fates).toEqual(USUAL_FATES);
@@ -104,7 +104,8 @@ describe('SIDES-10 in one-list-two-sides, the class is told what became of the h
       },
     ]);
     const push = () => {
-      for (const id of liar['host'].neighbours()) liar['send'](id, { type: 'tell', batches: [batch] });
+      for (const id of liar.host.neighbours())
+        liar.host.send(id, { type: 'push', edition: liar.edition, batches: [batch] });
       mallory.page.after(100, push);
     };
     mallory.page.after(0, push);
@@ -156,8 +157,8 @@ describe('SIDES-10 in one-list-two-sides, the class is told what became of the h
 test('a heal doesn’t wait for a student who claims to have other edits than everybody else', async () => {
   const { mallory, liar, near, heal } = await splitClass();
   const seen = JSON.stringify([testNodeId(1), mallory.id, near[0]!.id].map((id) => [id, 1, 99_999]));
-  liar.recordSeenEdits = () => liar['host'].record('has', { edition: liar.edition, seen, forkCount: 0 });
-  await mallory.act(() => liar.recordSeenEdits());
+  liar.telemetry.recordSeenEdits = () => liar.host.record('has', { edition: liar.edition, seen, forkCount: 0 });
+  await mallory.act(() => liar.telemetry.recordSeenEdits());
   expect((await heal()).tookMs).toBeLessThan(USUAL_HEAL_MS);
 });
 
@@ -174,9 +175,9 @@ test('large reports of edits add nothing to the board, and a removal frees them'
   };
   await mallory.act(() => {
     for (let number = 50; number > 0; number--)
-      for (const kind of ['edit', 'has']) liar['host'].record(kind, { ...detail, number, forkCount: 0 });
+      for (const kind of ['edit', 'has']) liar.host.record(kind, { ...detail, number, forkCount: 0 });
   });
-  liar['send'] = () => {};
+  liar.host.send = () => {};
   await mallory.act(() => void liar.edit(TENT));
   await room.pass(2_000);
   const { traceIndex } = teacher.classSnapshot;

@@ -1,7 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import type { LabNode } from '#src/lesson/lab-kit/lab-node.ts';
-import { type BoardMessage, encodeEdit } from '#src/protocols/board/messages.ts';
-import { MAX_BATCH_ITEMS, MAX_SOURCES } from '#src/protocols/gossip/messages.ts';
+import { encodeEdit } from '#src/protocols/board/messages.ts';
+import { MAX_MESSAGE_ITEMS, type WireMessage } from '#src/protocols/gossip/messages.ts';
+import { HashChains } from '#src/protocols/gossip/signatures.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { add } from '../../support/merge/actions.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { tries } from '../../support/tries.ts';
@@ -20,9 +22,9 @@ async function classAtBoard(size: number) {
   const board = boardOf(mallory);
   board.receive = () => {};
   /** Goes on until the test ends. */
-  function keepSending(lie: () => BoardMessage, victims = honest): void {
+  function keepSending(lie: () => WireMessage, victims = honest): void {
     const send = () => {
-      for (const { id } of victims) board['send'](id, lie());
+      for (const { id } of victims) board.host.send(id, lie());
       mallory.page.after(LIE_EVERY_MS, send);
     };
     mallory.page.after(0, send);
@@ -30,7 +32,7 @@ async function classAtBoard(size: number) {
   return { room, teacher: room.teacher, mallory, honest, keepSending };
 }
 
-test('BOARD-23 among 28, boards agree within five seconds of a heal while one always asks to be synced with', async () => {
+test('GOSSIP-2 among 28, boards agree within five seconds of a heal while one always asks to be synced with', async () => {
   const { room, teacher, honest, keepSending } = await classAtBoard(28);
   keepSending(() => ({ type: 'repair', batches: [], hasMore: true }));
   const ids = honest.map(({ id }) => id);
@@ -45,7 +47,7 @@ test('BOARD-23 among 28, boards agree within five seconds of a heal while one al
   expect(editCounts()).toEqual(new Set([27]));
 });
 
-test('BOARD-28 false signatures and invented trees don’t double what honest edits cost, and name their sender', async () => {
+test('GOSSIP-7 false signatures and invented trees don’t double what honest edits cost, and name their sender', async () => {
   const { room, teacher, mallory, honest, keepSending } = await classAtBoard(tries(8, 28));
   const [typist, ...readers] = honest as [Student, ...Student[]];
   const costs = readers.map((reader) => meterBoard(reader, mallory.id));
@@ -56,8 +58,8 @@ test('BOARD-28 false signatures and invented trees don’t double what honest ed
   }
   const usual = await costOfTyping();
 
-  const origins = Array.from({ length: MAX_SOURCES }, (_, i) => testNodeId(i));
-  keepSending(() => ({ type: 'prune', origins }), readers);
+  const authors = Array.from({ length: MAX_MESSAGE_ITEMS }, (_, i): [NodeId, number] => [testNodeId(i), 1]);
+  keepSending(() => ({ type: 'prune', authors }), readers);
   const whilePruned = await costOfTyping();
   keepSending(() => {
     const [board, author] = [boardOf(mallory), { node: mallory.id, incarnation: 2 }];
@@ -65,10 +67,10 @@ test('BOARD-28 false signatures and invented trees don’t double what honest ed
     const edits = [
       encodeEdit({ ...author, number: 1, causes: [nextKey], wallClockMs: 0, action: add('x'), effects: [] }),
     ];
-    const head = { ...author, first: 1, last: 1, hash: board['batches'].nextHash(author, edits) };
+    const head = new HashChains().nextHead(author, edits);
     return {
-      type: 'tell',
-      batches: Array(MAX_BATCH_ITEMS).fill({ ...head, edits, proof: board['host'].sign('other') }),
+      type: 'push',
+      batches: Array(MAX_MESSAGE_ITEMS).fill({ ...head, edits, proof: board.host.sign('other') }),
     };
   }, readers);
   const whileForged = await costOfTyping();
@@ -100,18 +102,4 @@ test('an overlong rumour throws nobody out and names its sender, after whose rem
   await teacher.click('play again');
   await ada.reaches('play');
   expect(await teacher.reaches('result')).toMatchObject({ dropoutNames: [] });
-});
-
-test('phones free a removed student’s broadcasts, and keep the others', async () => {
-  const room = await openClass();
-  const [mallory, ada] = await room.join(2);
-  await room.isFullMesh();
-  for (const student of [mallory, ada]) await student.act(({ node }) => node.broadcast(student.name));
-  await room.pass(500);
-  const { node } = ada.content;
-  const keptCount = () => node.lifecycle.protocols!.gossip.inspect().kept;
-  expect(keptCount()).toBe(2);
-  await room.teacher.act(({ session }) => session.removeNodes([mallory.id]));
-  await room.pass(1_000);
-  expect([keptCount(), node.deliveries.map(({ from }) => from)]).toEqual([1, [ada.id]]);
 });

@@ -53,7 +53,7 @@ function play(lab: TeamLab, variant: object, seed: number, conditions: Partial<R
   expect(stuckStep).toBeNull();
   const nodeBoards = [...starts.mock.contexts] as Board[];
   starts.mockRestore();
-  for (const board of nodeBoards) board.recordSeenEdits();
+  for (const board of nodeBoards) board.telemetry.recordSeenEdits();
   copyEdits(nodeBoards, boards);
   return groups.map((all) => {
     const known = editsOfTeam(boards, all[0].group, Infinity);

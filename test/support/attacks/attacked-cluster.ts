@@ -4,6 +4,7 @@ import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { assignmentOf, newRound, RoundState } from '#src/lesson/lab-kit/round.ts';
 import { SENDERS_FAULTS } from '#src/lesson/observer/offenders.ts';
 import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
+import { broadcasts as broadcastProtocol, type Broadcasts } from '#src/protocols/gossip/broadcasts.ts';
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
 import { FIELD_KINDS } from '#src/protocols/merge/edit.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
@@ -38,6 +39,7 @@ export type Position = (typeof POSITIONS)[number];
 interface Tab extends NodeProtocols {
   readonly consensus: ConsensusProtocols;
   readonly board: Board;
+  readonly broadcasts: Broadcasts;
   readonly lab: LabNode;
   readonly delivered: Set<string>;
   /** Only the hostile node has any. */
@@ -61,8 +63,9 @@ export function attackedCluster(position: Position): Cluster<Tab> {
         protocolDefinitionOf(LAB, { isSimulated: true, services: () => ({ tree: consensus.kv.retryingTree }) }),
       );
       const delivered = new Set<string>();
-      protocols.gossip.onDeliver(({ id }) => delivered.add(id));
-      return { ...protocols, consensus, board, lab, delivered, liars };
+      const broadcasts = node.add(broadcastProtocol);
+      broadcasts.onDeliver = ({ id }) => delivered.add(id);
+      return { ...protocols, broadcasts, consensus, board, lab, delivered, liars };
     },
   });
   if (position !== 'there before the store') {
@@ -105,6 +108,7 @@ export function removeHostile(cluster: Cluster<Tab>): void {
   for (const [i, { id, node, protocols }] of honest.entries()) {
     cluster.unlink(0, i + 1);
     node.dispatch(() => {
+      protocols.broadcasts.ban([hostile.id]);
       protocols.membership.serverSawDisconnect(hostile.id);
       protocols.consensus.elections.afterRemoval(honest.flatMap((other) => (other.id === id ? [] : other.id)));
     });
@@ -175,7 +179,7 @@ export function playsLab(cluster: Cluster<Tab>): boolean {
 /** Broadcasts, and adds the broadcast's id to the board. */
 function speak({ node, protocols }: Machine<Tab>): string {
   return node.step(() => {
-    const { id } = protocols.gossip.broadcast('probe');
+    const id = protocols.broadcasts.broadcast('probe');
     protocols.board.edit({ do: 'add', key: 'probes', item: id });
     protocols.board.edit({ do: 'type', key: 'notes', position: 0, text: 'word ' });
     return id;

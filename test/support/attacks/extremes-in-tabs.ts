@@ -1,7 +1,5 @@
 import * as v from 'valibot';
 import { BOARD_ENGINES } from '#src/protocols/merge/engine.ts';
-import { gossip } from '#src/protocols/gossip/gossip.ts';
-import { broadcastIdOf } from '#src/protocols/gossip/store.ts';
 import { timeSync } from '#src/protocols/timesync/time-sync.ts';
 import { eventSchema } from '#src/node/trace/event-schema.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -27,9 +25,6 @@ const AT_ONCE = 100;
 /** Beyond the events that the hostile page itself has reported. */
 const LATE_SEQUENCE = 1_000_000;
 
-/** How many markers each hostile tab has broadcast, so that the next one has the next number. */
-const markersSent = new WeakMap<object, number>();
-
 /** What the hostile page itself has said in this protocol. */
 async function overheardIn({ hostile }: AttackedTabs, protocol: string): Promise<Overheard> {
   const overheard = newOverheard();
@@ -43,14 +38,9 @@ async function overheardIn({ hostile }: AttackedTabs, protocol: string): Promise
 }
 
 /** The stream is ordered, so a victim that delivers this broadcast has handled everything before it. */
-async function waitUntilHandled({ hostile, ids, victims }: AttackedTabs): Promise<void> {
-  const number = (markersSent.get(hostile) ?? 0) + 1;
-  markersSent.set(hostile, number);
-  const said = { origin: hostile.id, incarnation: 3, sequence: number };
-  const marker = { ...said, payload: 'marker', causes: [], proof: new Uint8Array(), hops: 0, sentTo: ids };
-  const chunks = hostile.frames(gossip.name, gossip.version, { type: 'tell', how: 'eager', broadcasts: [marker] });
-  for (const id of ids) await hostile.send(id, 'stream', chunks);
-  for (const victim of victims) await victim.hasDelivered(broadcastIdOf(said));
+async function waitUntilHandled({ hostile, victims }: AttackedTabs): Promise<void> {
+  const { id } = await hostile.student.call('broadcast', 'marker');
+  for (const victim of victims) await victim.hasDelivered(id);
 }
 
 /** Gives the store and the board something to lose, and makes the hostile tab the leader of the store. */

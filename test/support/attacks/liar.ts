@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { editSchema, encodeEdit, type WireEdit } from '#src/protocols/board/messages.ts';
-import { BatchLog, signedTextOf as signedHead } from '#src/protocols/board/batches.ts';
+import { HashChains, signedTextOf } from '#src/protocols/gossip/signatures.ts';
 import { nextEpoch } from '#src/room/founding.ts';
 import type { Host } from '#src/node/runtime/host.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { Protocol } from '#src/node/runtime/protocol.ts';
-import type { WireBroadcast } from '#src/protocols/gossip/messages.ts';
-import { signedTextOf } from '#src/protocols/gossip/store.ts';
+import { broadcastSchema } from '#src/protocols/gossip/broadcasts.ts';
+import { encodeBody } from '#src/node/wire/frame.ts';
 import { withHash } from '#src/protocols/raft/configuration.ts';
 import type { Configuration } from '#src/protocols/raft/messages.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
@@ -79,7 +79,9 @@ export class Liar {
   /** @param longLength for texts and arrays whose schema sets no limit */
   extremes(ids: readonly NodeId[], longLength?: number): Extreme[] {
     const extremes = extremesOf(this.definition.schema, ids, longLength);
-    return this.definition.name === 'board' ? [...extremes, ...this.#extremeEdits(ids)] : extremes;
+    if (this.definition.name === 'board') extremes.push(...this.#extremeEdits(editSchema, encodeEdit, ids));
+    if (this.definition.name === 'broadcast') extremes.push(...this.#extremeEdits(broadcastSchema, encodeBody, ids));
+    return extremes;
   }
 
   /** Sends it now, and in place of every real message of its type until the next lie. */
@@ -102,56 +104,43 @@ export class Liar {
 
   /** With the hashes and signatures that anybody can make for their own lie. */
   #disguised(message: unknown, { field }: Extreme): unknown {
-    const { self, incarnation, sign } = this.#host;
     const said = message as {
       next?: Configuration;
       answer?: { configuration?: Configuration | null };
-      broadcasts?: WireBroadcast[];
     };
     const asNext = (configuration: Configuration) =>
       withHash(field.endsWith('.epoch') ? configuration : { ...configuration, epoch: nextEpoch(configuration.epoch) });
     if (said.next) return { ...said, next: asNext(said.next) };
     if (said.answer?.configuration)
       return { ...said, answer: { ...said.answer, configuration: asNext(said.answer.configuration) } };
-    if (!said.broadcasts) return null;
-    const asOwn = (broadcast: WireBroadcast) => {
-      const own = {
-        ...broadcast,
-        origin: self,
-        incarnation: field.endsWith('.incarnation') ? broadcast.incarnation : incarnation,
-      };
-      if (!field.endsWith('.sequence')) own.sequence = 100 + this.sent;
-      return { ...own, proof: sign(signedTextOf(own)) };
-    };
-    return { ...said, broadcasts: said.broadcasts.map(asOwn) };
+    return null;
   }
 
   /** Edits travel as bytes, so they have a schema of their own. Each victim gets a chain of its own. */
-  #extremeEdits(ids: readonly NodeId[]): Extreme[] {
-    const chains = new Map<Overheard, BatchLog>();
-    return extremesOf(editSchema, ids).map((extreme) => ({
+  #extremeEdits(schema: v.GenericSchema, encode: (edit: WireEdit) => Uint8Array, ids: readonly NodeId[]): Extreme[] {
+    const chains = new Map<Overheard, HashChains>();
+    return extremesOf(schema, ids).map((extreme) => ({
       ...extreme,
       type: `edit ${extreme.type}`.trim(),
       replaces: () => false,
       build: (overheard) => {
-        const log = chains.get(overheard) ?? new BatchLog(new Map());
+        const log = chains.get(overheard) ?? new HashChains();
         chains.set(overheard, log);
-        // Its running board has the first incarnation.
+        // Its running protocol has the first incarnation.
         const author = { node: this.#host.self, incarnation: 2 };
         const usual = {
           ...author,
-          number: log.editCountOf(author) + 1,
+          number: log.nextHead(author, []).first,
           causes: [],
           action: { key: 'notes', position: 0 },
         };
         const edit = extreme.build(new Overheard().add(usual)) as WireEdit;
         if (!extreme.field.startsWith('.causes')) edit.causes = [];
-        const edits = [encodeEdit(edit)];
-        const { node, incarnation, number } = edit;
-        const head = { node, incarnation, first: number, last: number, hash: log.nextHash(edit, edits) };
-        const batch = { ...head, proof: this.#host.sign(signedHead(head, 0)), edits };
-        if (edit.causes.length === 0 && number === log.editCountOf(edit) + 1) log.add(batch);
-        return { type: 'tell', batches: [batch] };
+        const edits = [encode(edit)];
+        const head = { ...log.nextHead(edit, edits), first: edit.number, last: edit.number };
+        const batch = { ...head, proof: this.#host.sign(signedTextOf(head, 0)), edits };
+        if (edit.causes.length === 0 && log.isNext(batch)) log.add(batch);
+        return { type: 'push', batches: [batch] };
       },
     }));
   }

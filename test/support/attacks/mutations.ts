@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { boardProtocolOf } from '#src/protocols/board/board.ts';
-import { gossip } from '#src/protocols/gossip/gossip.ts';
+import { broadcasts } from '#src/protocols/gossip/broadcasts.ts';
 import { membership } from '#src/protocols/membership/membership.ts';
 import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
 import { Tree } from '#src/protocols/store/tree.ts';
@@ -18,7 +18,7 @@ import { testNodeId } from '../node-ids.ts';
  * fit their schema: they are what a clever student would send.
  */
 
-const definitions = [membership, gossip, timeSync, boardProtocolOf([])];
+const definitions = [membership, broadcasts, timeSync, boardProtocolOf([])];
 const SCHEMAS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.GenericSchema>(
   [...definitions, raftProtocol(new Tree())].map(({ name, schema }) => [name, schema as v.GenericSchema]),
 );

@@ -152,7 +152,7 @@ export class ClassLabTeacher {
     const away = new Set([...this.made].flatMap(([edit, { wasUnplugged }]) => (wasUnplugged ? editIdOf(edit) : [])));
     return {
       edits: board.edits,
-      records: board.log.signed.edits.records,
+      records: board.log.edits.records,
       awake: idsOf(this.cluster),
       madeAt: (edit) => board.madeAt(edit),
       wasUnplugged: (edit) => away.has(editIdOf(edit)),

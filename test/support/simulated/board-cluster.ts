@@ -48,10 +48,10 @@ export class WatchingPage {
         this.asked.push(indexOf(cluster, to));
         const { node, protocols } = members[indexOf(cluster, to)]!;
         const reply = (answer: Uint8Array) => void time.after(2, () => this.reader.receive(to, answer));
-        node.dispatch(() => protocols.answerObserver(testNodeId(99), frame, reply));
+        node.dispatch(() => protocols.telemetry.answerObserver(testNodeId(99), frame, reply));
         return true;
       },
-      hasSigned: (...args) => at(cluster, 0)['host'].hasSigned(...args),
+      hasSigned: (...args) => at(cluster, 0).host.hasSigned(...args),
       onNews: (edition, news) => this.recordedTexts.push(...recordedTextsOf(edition, news)),
     });
   }
@@ -65,7 +65,7 @@ export class WatchingPage {
     const { time, members } = this.#cluster;
     for (let left = forMs; left > 0; left -= REPORT_EVERY_MS) {
       time.runFor(SPREAD_MS);
-      for (const { node, protocols } of members) node.dispatch(() => protocols.recordSeenEdits(this.#isNew));
+      for (const { node, protocols } of members) node.dispatch(() => protocols.telemetry.recordSeenEdits(this.#isNew));
       this.#isNew = false;
       this.#hear();
       time.runFor(REPORT_EVERY_MS - SPREAD_MS);

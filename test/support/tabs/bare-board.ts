@@ -4,7 +4,7 @@ import { Node } from '#src/node/runtime/node.ts';
 import type { EventBody } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
-import type { EditBatch } from '#src/protocols/board/messages.ts';
+import type { WireBatch } from '#src/protocols/gossip/messages.ts';
 import { appending } from '#src/protocols/board/shared-list.ts';
 import { OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
@@ -40,28 +40,28 @@ export class BareBoard {
       trace: ({ sequence: _sequence, lamport: _lamport, vector: _vector, ...happening }) => record(happening),
     });
     this.#board = this.#node.add(boardProtocolOf([]));
-    this.#board.recordsArrivals = true;
+    this.#board.telemetry.recordsArrivals = true;
     this.#board.advanceToEdition(roomState.choices.boardEdition);
     this.#node.start();
     reportKnownEdits(this.#board, this.#node, connection);
   }
 
-  add(): EditBatch {
+  add(): WireBatch {
     const board = this.#board;
     board.useEngines([OUR_ENGINES_BY_NAME.lww, (context) => new YjsEngine(context)]);
     this.#node.step(() => board.edit(appending('tent')));
     board.useEngines([]);
-    return board['batches'].all.at(-1)!;
+    return board.gossip.log.at(-1)!.wire;
   }
 
-  hear(batch: EditBatch): void {
+  hear(batch: WireBatch): void {
     this.#node.step(() =>
-      this.#board.receive(batch.node, { type: 'tell', edition: this.#board.edition, batches: [batch] }),
+      this.#board.receive(batch.node, { type: 'push', edition: this.#board.edition, batches: [batch] }),
     );
   }
 
   answer(observer: NodeId, frame: Uint8Array): void {
     const reply = (answer: Uint8Array) => this.#connection.mesh.link(observer)?.send(answer, 'stream');
-    this.#node.step(() => this.#board.answerObserver(observer, frame, reply));
+    this.#node.step(() => this.#board.telemetry.answerObserver(observer, frame, reply));
   }
 }

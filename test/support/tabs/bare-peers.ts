@@ -8,7 +8,7 @@ import { teamLabOf } from '#src/room/lesson.ts';
 import type { EventBody } from '#src/node/trace/event.ts';
 import { Recorder } from '#src/node/trace/recorder.ts';
 import type { Milliseconds, NodeId, RoomCode } from '#src/node/vocabulary.ts';
-import type { EditBatch } from '#src/protocols/board/messages.ts';
+import type { WireBatch } from '#src/protocols/gossip/messages.ts';
 import { BareBoard } from './bare-board.ts';
 
 /**
@@ -144,8 +144,8 @@ function open(room: RoomCode, count: number): void {
     hear(sent);
   }, SPEAK_EVERY_MS);
   const edits = new BroadcastChannel('bare edits');
-  const hearEdit = (batch: EditBatch) => peers.forEach(({ board }) => board?.hear(batch));
-  edits.onmessage = ({ data }: MessageEvent<EditBatch>) => hearEdit(data);
+  const hearEdit = (batch: WireBatch) => peers.forEach(({ board }) => board?.hear(batch));
+  edits.onmessage = ({ data }: MessageEvent<WireBatch>) => hearEdit(data);
   window.testPeers = {
     watched: () => peers.filter((peer) => peer.connection.mesh.isWatched).length,
     add(from, to) {

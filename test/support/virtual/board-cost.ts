@@ -16,7 +16,7 @@ export interface BoardCost {
 export function meterBoard(student: Student, liar: NodeId): BoardCost {
   const cost = { bytes: 0, checks: 0 };
   const { recorder } = student.content.node;
-  const [host, { record }] = [boardOf(student)['host'], recorder];
+  const [host, { record }] = [boardOf(student).host, recorder];
   const { hasSigned } = host;
   host.hasSigned = (...args) => {
     cost.checks += 1;

@@ -14,7 +14,7 @@ export interface Traffic {
   /** What the average phone has sent and received. */
   readonly phoneBytes: number;
   readonly bytesToTeacher: number;
-  /** By protocol and type of message, such as ‘board tell’. The most come first. */
+  /** By protocol and type of message, such as ‘board push’. The most come first. */
   readonly kinds: readonly { readonly kind: string; readonly bytes: number; readonly messages: number }[];
 }
 

@@ -26,7 +26,7 @@
   function offer(code: string | null): void {
     const { node, board } = studentNode;
     if (!node || !board) return;
-    node.dispatch(() => board.recordOffer(code));
+    node.dispatch(() => board.telemetry.recordOffer(code));
     saveOfferedCrdt(self, code);
     offeredCode = code;
   }

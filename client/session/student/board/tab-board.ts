@@ -9,7 +9,6 @@ import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
 import { type EngineFactory, OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { classLabOf, teamLabOf } from '#src/room/lesson.ts';
-import { columnNeighboursOf } from '#src/room/live/seating.ts';
 import type { NodeOptions } from '#src/room/protocol-options.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { coalesced } from '../../../platform/time/coalesced.ts';
@@ -140,7 +139,7 @@ export class TabBoard {
     // A student can offer the code of a CRDT that they've written, for the teacher to try. It's sent as a trace event.
     const repeatOffer = () => {
       const code = offeredCrdt(mesh.self);
-      if (code !== null) node.dispatch(() => board.recordOffer(code));
+      if (code !== null) node.dispatch(() => board.telemetry.recordOffer(code));
     };
     // After a reload, the teacher's page may have begun to watch before the board was loaded.
     timers.after(REPORT_EDITS_EVERY_MS, repeatOffer);
@@ -186,7 +185,7 @@ export class TabBoard {
     const { mesh } = roomConnection;
     if (!mesh.member(observer)?.teaches) return;
     const reply = (answer: Uint8Array) => mesh.link(observer)?.send(answer, 'stream');
-    node?.dispatch(() => this.running?.answerObserver(observer, frame, reply));
+    node?.dispatch(() => this.running?.telemetry.answerObserver(observer, frame, reply));
   }
 
   consoleOf(board: Board): BoardConsole {
@@ -242,10 +241,7 @@ export class TabBoard {
 
   #loadEngines(): void {
     const [board, { live }] = [this.running, this.#tab.choices];
-    if (board) {
-      board.recordsArrivals = Boolean(live);
-      board.columnNeighbours = columnNeighboursOf(board.self.node, live?.links ?? []);
-    }
+    if (board) board.telemetry.recordsArrivals = Boolean(live);
     this.#useEngines();
     if (this.#loadedEngines.length === this.#wantedEngines.length) return;
     for (const name of this.#wantedEngines) void this.#engines.load(name);
@@ -338,7 +334,7 @@ export function reportKnownEdits(
     () => REPORT_EDITS_EVERY_MS * Math.floor(mesh.slowdown),
     () => {
       node.dispatch(() => {
-        board.recordSeenEdits(isWhole);
+        board.telemetry.recordSeenEdits(isWhole);
         isWhole = false;
       });
       // True would ask `coalesced` to run this again.

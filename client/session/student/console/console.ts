@@ -65,7 +65,7 @@ export function consoleOf(studentNode: StudentNode) {
     },
     disk: () => studentNode.lifecycle.disk,
     broadcast: (payload: Json) => studentNode.broadcast(payload),
-    delivered: () => [...studentNode.deliveries],
+    delivered: () => studentNode.broadcasts?.delivered() ?? [],
     // The document that the whole class edits.
     board: boardConsoleOf(studentNode),
     live: {

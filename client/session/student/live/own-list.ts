@@ -134,7 +134,7 @@ export class OwnList {
   view(): OwnListView {
     const board = this.#board;
     const things = thingsIn(board?.records ?? []);
-    const [newest, arrival] = [things.at(-1), board?.latestArrival];
+    const [newest, arrival] = [things.at(-1), board?.telemetry.latestArrival];
     const [own, lww] = [things.findLast(({ by }) => by === board!.self.node), this.#engineOf('lww')];
     const shownCount = MAX_SHOWN_THINGS - this.#pending.length;
     const replicas = LIST_ENGINES.map((name) => {

@@ -150,8 +150,6 @@ export class StudentSession implements StudentActions {
 
   #onChange(change: NodeChange): void {
     if (change === 'now') return this.#drawAtOnce();
-    // Only the console shows broadcasts.
-    if (change === 'deliveries') return;
     this.#hasChanged = true;
 
     // Drawing takes time from a link that is opening, so the page waits as long as it may, or until the link is open.

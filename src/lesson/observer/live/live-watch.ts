@@ -146,7 +146,7 @@ export class LiveWatch {
   #factsOf({ activity, edition, now, isReplay }: LiveMoment): LiveFacts {
     const [board, engine, until] = [this.#boards.edition(edition), this.#engine, isReplay ? now : Infinity];
     board.log.dropForked();
-    const { records } = board.log.signed.edits;
+    const { records } = board.log.edits;
     if (this.#list?.records !== records) {
       this.dispose();
       this.#list = { records, readers: new Map(), followed: null };

@@ -1,10 +1,9 @@
 import * as v from 'valibot';
-import { encodeBody } from '../../../node/wire/frame.ts';
+import { encodeBody, decoderOf } from '../../../node/wire/frame.ts';
 import {
   atomSchema,
   compareAtoms,
   MergeEngine,
-  decoderOf,
   type Atom,
   type FieldContent,
   type EngineOperation,

@@ -112,7 +112,7 @@ describe('whatever is changed', () => {
       fc.property(someDocument, (roomState) => {
         expect(v.parse(roomStateSchema, roomState)).toEqual(roomState);
         const again = { ...roomState, rules: roomState.rules.toReversed() };
-        expect(changed(again, choose({ causal: true })).rules).toEqual(roomState.rules);
+        expect(changed(again, choose({ inTeams: true })).rules).toEqual(roomState.rules);
       }),
     );
   });
@@ -203,10 +203,10 @@ const BY = { id: a, incarnation: 1 };
 describe('choices', () => {
   test('what is named is chosen, all else stays, and taken back the old ones hold again', () => {
     const laid = changed(INITIAL_ROOM_STATE, links(rule({ loss: 0.1 })));
-    const after = changed(laid, choose({ causal: true }));
-    expect(after.choices).toEqual({ ...DEFAULT_OPTIONS, causal: true });
+    const after = changed(laid, choose({ inTeams: true }));
+    expect(after.choices).toEqual({ ...DEFAULT_OPTIONS, inTeams: true });
     expect(after.rules).toEqual(laid.rules);
-    expect(changed(after, choose({ causal: true }))).toBe(after);
+    expect(changed(after, choose({ inTeams: true }))).toBe(after);
     expect(changed(after, restore(2, laid)).choices).toEqual(DEFAULT_OPTIONS);
   });
 

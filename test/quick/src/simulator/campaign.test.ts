@@ -22,7 +22,7 @@ describe('one run', () => {
     expect(simulate(storeScenario, 5, 832, [0, 1, 7, 10]).violations).toEqual([]);
   });
 
-  test('GOSSIP-2 after the faults what is told is everywhere, and every tree is whole', () => {
+  test('GOSSIP-2 after the faults every broadcast is everywhere, and pushes alone reach all', () => {
     for (let seed = 1; seed <= tries(1, 50); seed++)
       expect([seed, simulate(gossipScenario, 6, seed).violations]).toEqual([seed, []]);
   });

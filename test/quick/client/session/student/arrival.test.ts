@@ -57,10 +57,7 @@ test('somebody who touches the page sees it as soon as its links are open', asyn
   expect(await after(100)).toBe(true);
 });
 
-test('a class that talks does not hold the page up; a machine on which links took long does', async () => {
-  const talked = tab('open');
-  expect(await talked.after(300)).toBe(false);
-  expect(await talked.after(300, 'deliveries')).toBe(true);
+test('a machine on which links took long holds the page up', async () => {
   const slow = tab('connecting');
   await slow.after(2_000);
   expect(slow.linked).not.toHaveBeenCalled();

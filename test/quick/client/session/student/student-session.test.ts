@@ -31,7 +31,6 @@ function drawnPage() {
     teacherOrders: { condition: {} },
     studentFaults: {},
     choices: DEFAULT_OPTIONS,
-    deliveries: [],
     peers: () => [],
     nameOf: () => 'Koala',
     state: () => 'joined',

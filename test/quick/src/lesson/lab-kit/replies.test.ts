@@ -25,7 +25,7 @@ test.each([
   step(cluster, BEN, (node) => node.choose('vote', bensVote));
   step(cluster, CLEO, (node) => node.choose('vote', true));
   cluster.time.runFor(5_000);
-  expect(at(cluster, COORDINATOR)['host'].disk.get('1/commit')).toBe(commits);
+  expect(at(cluster, COORDINATOR).host.disk.get('1/commit')).toBe(commits);
 });
 
 test('in all-or-nothing, a request from a node of another team never reaches the player', () => {

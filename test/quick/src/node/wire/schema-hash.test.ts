@@ -5,8 +5,7 @@ import { orderAnswerSchema } from '#src/room/control-plane.ts';
 import { leadRequestSchema, roomChangeSchema, roomStateSchema } from '#src/room/room-schemas.ts';
 import { remoteMessageSchema } from '#src/room/remote.ts';
 import { nodeOrderSchema } from '#src/node/network/node-condition.ts';
-import { gossip } from '#src/protocols/gossip/gossip.ts';
-import { MAX_PAYLOAD_BYTES } from '#src/protocols/gossip/messages.ts';
+import { broadcasts, MAX_PAYLOAD_BYTES } from '#src/protocols/gossip/broadcasts.ts';
 import { membership } from '#src/protocols/membership/membership.ts';
 import { overlayProtocol } from '#src/protocols/membership/overlay.ts';
 import { boardProtocolOf } from '#src/protocols/board/board.ts';
@@ -99,17 +98,17 @@ const elections = raftProtocol(new Tree());
 const overlay = overlayProtocol({ classSize: () => 1, contacts: () => [], choose() {} }, () => false);
 const board = boardProtocolOf([]);
 
-type Spoken = Pick<typeof gossip, 'name' | 'version' | 'lane'> & { readonly schema: unknown };
+type Spoken = Pick<typeof board, 'name' | 'version' | 'lane'> & { readonly schema: unknown };
 
 /** Each with its version, its hash, and the limits that its schema depends on. */
 const protocols: readonly [Spoken, version: number, hash: string, limits?: readonly number[]][] = [
   [membership, 6, '3e4d291824224c2e'],
   [elections, 14, 'b74525e412e6de6b', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
   [gridRaft, 3, 'f3e766dcc0c109d6'],
-  [gossip, 11, 'd22b7e4e860a4bac', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
+  [broadcasts, 1, 'd22b7e4e860a4bac', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 3, 'd4f7201c66a45dc2'],
-  [board, 12, '68fa62750886e8e1'],
+  [board, 13, '68fa62750886e8e1'],
 ];
 
 function hashOf(says: readonly unknown[]): string {

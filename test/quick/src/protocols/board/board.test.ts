@@ -1,19 +1,15 @@
 import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
-import { boardProtocolOf, MAX_CONTENT_BYTES, type Board } from '#src/protocols/board/board.ts';
+import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
-import {
-  boardSchema,
-  encodeEdit,
-  type BoardMessage,
-  type BoardMessageOf,
-  type WireEdit,
-} from '#src/protocols/board/messages.ts';
+import { encodeEdit, type WireEdit } from '#src/protocols/board/messages.ts';
+import { gossipSchema, type WireMessage, type WireMessageOf } from '#src/protocols/gossip/messages.ts';
 import type { EngineFactory } from '#src/protocols/merge/engines.ts';
 import { MAX_REPLICAS, MAX_WRITING_INCARNATION, type Replica } from '#src/node/replica.ts';
-import { EditStore, MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES } from '#src/protocols/board/log.ts';
+import { BoardStorage } from '#src/protocols/board/storage.ts';
+import { MAX_BYTES_FOR_OWN_EDITS, MAX_BOARD_BYTES, MAX_CONTENT_BYTES } from '#src/protocols/board/capacity.ts';
 import { LastWriteWins } from '#src/protocols/merge/last-write-wins.ts';
-import { SEND_WINDOW_MS } from '#src/protocols/board/spreading.ts';
+import { SEND_WINDOW_MS } from '#src/protocols/gossip/tuning/send-window.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import type { ProtocolDisk } from '#src/node/runtime/host.ts';
 import { MAX_STORED_BYTES, StableStore } from '#src/node/runtime/outbox.ts';
@@ -76,9 +72,9 @@ describe('an edit', () => {
       cluster.time.runFor(1);
     }
     cluster.time.runFor(12 - letters.length);
-    expect([itemsAt(cluster, 1), sentCount(cluster, 'tell')]).toEqual([['a'], 1]);
+    expect([itemsAt(cluster, 1), sentCount(cluster, 'push')]).toEqual([['a'], 1]);
     cluster.time.runFor(SEND_WINDOW_MS + 10);
-    expect([itemsAt(cluster, 1), sentCount(cluster, 'tell')]).toEqual([letters, 2]);
+    expect([itemsAt(cluster, 1), sentCount(cluster, 'push')]).toEqual([letters, 2]);
   });
 
   test('nobody is told what they have told, though it goes together with others', () => {
@@ -88,7 +84,7 @@ describe('an edit', () => {
     for (const [index, item] of ['b', 'a', 'c'].entries()) at(cluster, index).edit(add(item));
     cluster.time.runFor(500);
     // The middle board sends its own edit to both others, and forwards each one's edit to the other.
-    expect([sentCount(cluster, 'tell'), annotationsOf(cluster, 'repaired').length]).toEqual([6, 0]);
+    expect([sentCount(cluster, 'push'), annotationsOf(cluster, 'repaired').length]).toEqual([6, 0]);
     expect(indexesOf(cluster).map((index) => at(cluster, index).records.length)).toEqual([3, 3, 3]);
   });
 
@@ -105,7 +101,7 @@ describe('an edit', () => {
   ])('that is none is refused with a sentence, and nothing happens: %s', (_, action) => {
     const board = at(unlinked(1), 0);
     expect(() => board.edit(action)).toThrowErrorMatchingSnapshot();
-    expect([board.records.length, board['store'].bytes]).toEqual([0, 0]);
+    expect([board.records.length, board.storage.bytes]).toEqual([0, 0]);
   });
 
   test('has to have room: a full board says what there is too much of', () => {
@@ -118,7 +114,7 @@ describe('an edit', () => {
       `[EditRefused: There is no more room on this board: it shows 128 KiB (by lww). Take something away first.]`,
     );
     board.edit(erase(0, 1));
-    const full = vi.spyOn(EditStore.prototype, 'bytes', 'get').mockReturnValue(MAX_BYTES_FOR_OWN_EDITS);
+    const full = vi.spyOn(BoardStorage.prototype, 'bytes', 'get').mockReturnValue(MAX_BYTES_FOR_OWN_EDITS);
     expect(() => board.edit(erase(0, 1))).toThrowErrorMatchingInlineSnapshot(
       `[EditRefused: This board is full: its edits take 24 MiB, and each tab keeps them all to count what was lost. Ask your teacher for a new board.]`,
     );
@@ -227,7 +223,7 @@ describe('what was missed', () => {
     const cluster = unlinked();
     let changes = 0;
     const forget = at(cluster, 1).onChange(() => (changes += 1));
-    const told: BoardMessage[] = [];
+    const told: WireMessage[] = [];
     const receive = at(cluster, 1).receive.bind(at(cluster, 1));
     at(cluster, 1).receive = (from, message) => {
       told.push(message);
@@ -236,10 +232,10 @@ describe('what was missed', () => {
     link(cluster, [0, 1]);
     at(cluster, 0).edit(add('a'));
     cluster.time.runFor(1_000);
-    const storedBytes = at(cluster, 1)['store'].bytes;
+    const storedBytes = at(cluster, 1).storage.bytes;
     expect(changes).toBe(1);
     for (const message of told) step(cluster, 1, () => receive(idOf(cluster, 0), message));
-    expect([at(cluster, 1)['store'].bytes, changes]).toEqual([storedBytes, 1]);
+    expect([at(cluster, 1).storage.bytes, changes]).toEqual([storedBytes, 1]);
     forget();
     at(cluster, 1).edit(add('b'));
     expect(changes).toBe(1);
@@ -250,19 +246,19 @@ describe('what was missed', () => {
     link(cluster, [0, 1]);
     cluster.time.runFor(1_000);
     const told = (has: number) => {
-      const before = sentCount(cluster, 'tell');
-      const chains: BoardMessageOf<'digest'>['chains'] = [[idOf(cluster, 0), 1, has, new Uint8Array()]];
+      const before = sentCount(cluster, 'push');
+      const chains: WireMessageOf<'digest'>['chains'] = [[idOf(cluster, 0), 1, has, new Uint8Array()]];
       step(cluster, 0, (board) => {
         board.receive(idOf(cluster, 1), { type: 'digest', chains, forked: [], isReply: true });
         board.edit(add('a'));
       });
       cluster.time.runFor(500);
-      return sentCount(cluster, 'tell') - before;
+      return sentCount(cluster, 'push') - before;
     };
     expect([told(0), told(1), told(3)]).toEqual([1, 1, 0]);
   });
 
-  test('BOARD-6 no edit counts as seen before those that its author had seen, its own and others’', () => {
+  test('GOSSIP-4 no edit counts as seen before those that its author had seen, its own and others’', () => {
     const cluster = unlinked(3);
     link(cluster, [0, 1]);
     at(cluster, 0).edit(add('question'));
@@ -288,14 +284,14 @@ describe('authors', () => {
     cluster.members[3]!.crash();
     link(cluster, ...line(3));
     const liar = { node: idOf(cluster, 3), incarnation: 1 };
-    const say = (to: number, message: BoardMessage) => step(cluster, to, (board) => board.receive(liar.node, message));
+    const say = (to: number, message: WireMessage) => step(cluster, to, (board) => board.receive(liar.node, message));
     const tell = (to: number, ...edits: WireEdit[][]) =>
-      say(to, { type: 'tell', batches: signedBatches(edits, liar.node) });
+      say(to, { type: 'push', batches: signedBatches(edits, liar.node) });
     const everybodysItems = () => [0, 1, 2].map((index) => itemsAt(cluster, index).join());
     return { cluster, liar, say, tell, everybodysItems };
   }
 
-  test('BOARD-12 an edit in another’s name is refused, and doesn’t displace the real one', () => {
+  test('GOSSIP-5 an edit in another’s name is refused, and doesn’t displace the real one', () => {
     const { cluster, tell, everybodysItems } = withLiar();
     tell(1, [editOf({ node: idOf(cluster, 0), incarnation: 1 }, 1, 'forged')]);
     at(cluster, 0).edit(add('real'));
@@ -304,12 +300,12 @@ describe('authors', () => {
     expect(annotationsOf(cluster, 'refused')).toMatchObject([{ detail: { what: 'signature' } }]);
   });
 
-  test('BOARD-28 an early batch is verified once, on arrival, and a false one ends its message', () => {
+  test('GOSSIP-7 an early batch is verified once, on arrival, and a false one ends its message', () => {
     const { cluster, liar, say } = withLiar();
-    const checks = vi.spyOn(at(cluster, 1)['host'], 'hasSigned');
+    const checks = vi.spyOn(at(cluster, 1).host, 'hasSigned');
     const answer = { ...editOf(liar, 1, 'answer'), causes: [{ node: idOf(cluster, 0), incarnation: 1, count: 1 }] };
     const [signed, forged] = [liar.node, idOf(cluster, 2)].map((signer) => signedBatches([[answer]], signer)[0]!);
-    say(1, { type: 'tell', batches: [signed!, signed!, forged!, forged!] });
+    say(1, { type: 'push', batches: [signed!, signed!, forged!, forged!] });
     expect(checks.mock.results.map(({ value }) => value)).toEqual([true, false]);
     expect(eventsOf(cluster).filter(({ type }) => type === 'drop')).toMatchObject([
       { peer: liar.node, reason: 'signature' },
@@ -319,17 +315,17 @@ describe('authors', () => {
     expect([itemsAt(cluster, 1).length, checks.mock.calls.length]).toEqual([2, 3]);
   });
 
-  test('BOARD-12 a node that passes a batch on can’t change it', () => {
+  test('GOSSIP-5 a node that passes a batch on can’t change it', () => {
     const { cluster, say } = withLiar();
     const author = { node: idOf(cluster, 0), incarnation: 1 };
     const [batch] = signedBatches([[editOf(author, 1, 'real')]]);
-    say(1, { type: 'tell', batches: [{ ...batch!, edits: [encodeEdit(editOf(author, 1, 'changed'))] }] });
+    say(1, { type: 'push', batches: [{ ...batch!, edits: [encodeEdit(editOf(author, 1, 'changed'))] }] });
     expect(itemsAt(cluster, 1)).toEqual([]);
-    say(1, { type: 'tell', batches: [batch!] });
+    say(1, { type: 'push', batches: [batch!] });
     expect(itemsAt(cluster, 1)).toEqual(['real']);
   });
 
-  test('BOARD-12 edits that a crash left unsigned are signed by the next incarnation', () => {
+  test('GOSSIP-5 edits that a crash left unsigned are signed by the next incarnation', () => {
     const cluster = unlinked(2, [CRDT], { maxWriteMs: 0 });
     for (const item of ['a', 'b']) at(cluster, 0).edit(add(item));
     cluster.time.runFor(1);
@@ -343,7 +339,7 @@ describe('authors', () => {
     ['one edit each', [['left']], [['right']]],
     ['one branch is longer', [['left']], [['right'], ['more']]],
     ['the same edits, cut into other runs', [['one', 'two']], [['one'], ['two']]],
-  ])('BOARD-13 an author that tells two boards different edits loses all of them: %s', (_how, ...branches) => {
+  ])('GOSSIP-6 an author that tells two boards different edits loses all of them: %s', (_how, ...branches) => {
     const { cluster, liar, tell, everybodysItems } = withLiar([LWW, CRDT, (world) => new YjsEngine(world)]);
     at(cluster, 0).edit(add('before'));
     for (const [i, branch] of branches.entries()) {
@@ -361,7 +357,7 @@ describe('authors', () => {
       expect(at(cluster, index).engine('yjs')!.engine.value().set.get('k')!.join()).toBe(all);
   });
 
-  test('BOARD-13 nobody can make an honest author look as if it had forked', () => {
+  test('GOSSIP-6 nobody can make an honest author look as if it had forked', () => {
     const { cluster, liar, say, everybodysItems } = withLiar();
     at(cluster, 0).edit(add('real'));
     cluster.time.runFor(1_000);
@@ -374,11 +370,11 @@ describe('authors', () => {
   test('one node can’t fill the board with incarnations, and its last one is told why it can’t write', () => {
     const { cluster, liar, say, everybodysItems } = withLiar();
     for (let incarnation = 1; incarnation <= MAX_REPLICAS; incarnation++) {
-      const message: BoardMessage = {
-        type: 'tell',
+      const message: WireMessage = {
+        type: 'push',
         batches: signedBatches([[{ ...editOf({ ...liar, incarnation }, 1, 'x'), effects: [] }]]),
       };
-      if (v.is(boardSchema, message)) say(0, message);
+      if (v.is(gossipSchema, message)) say(0, message);
     }
     cluster.time.runFor(3_000);
     at(cluster, 2).edit(add('real'));
@@ -474,15 +470,15 @@ describe('a new board', () => {
     expect(itemsAt(cluster, 2)).toEqual(['new']);
   });
 
-  test('BOARD-17 a batch of the old board neither gets onto the new one, nor proves that its author has forked', () => {
+  test('GOSSIP-5 a batch of the old board neither gets onto the new one, nor proves that its author has forked', () => {
     const cluster = written(3);
     const { edit, effects } = at(cluster, 0).records[0]!;
     const { author, number, wallClockMs, action } = edit;
     const [old] = signedBatches([[{ ...author, number, causes: [], wallClockMs, action, effects: [...effects] }]]);
     stepAll(cluster, (board) => board.advanceToEdition(1));
-    const say = (message: BoardMessage) =>
+    const say = (message: WireMessage) =>
       step(cluster, 1, (board) => board.receive(idOf(cluster, 2), { ...message, edition: 1 }));
-    say({ type: 'tell', batches: [old!] });
+    say({ type: 'push', batches: [old!] });
     expect(itemsAt(cluster, 1)).toEqual([]);
     write(cluster, 0, add('new'));
     cluster.time.runFor(500);
@@ -502,7 +498,7 @@ describe('the disk', () => {
       keys: () => disk.keys(''),
       whenDurable: () => false,
     };
-    return { disk, open: () => new EditStore(store) };
+    return { disk, open: () => new BoardStorage({ disk: store, after: () => () => {} }) };
   }
 
   test('BOARD-3 has room for a full board and one message more', () => {
@@ -518,8 +514,8 @@ describe('the disk', () => {
     });
     for (let from = 0; from < edits.length; from += 100) {
       const board = open();
-      expect(board.load()).toEqual(edits.slice(0, from).map((edit) => ({ edit, bytes: encodeEdit(edit) })));
-      for (const edit of edits.slice(from, from + 100)) board.append([encodeEdit(edit)]);
+      expect(board.load().unsigned).toEqual(edits.slice(0, from).map((edit) => ({ edit, bytes: encodeEdit(edit) })));
+      for (const edit of edits.slice(from, from + 100)) board.storeOwnEdit(encodeEdit(edit));
     }
     expect(disk.keys('').length).toBeLessThan(30);
   });

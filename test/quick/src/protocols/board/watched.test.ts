@@ -10,7 +10,7 @@ import {
   OFFER_KIND,
   seenAnnotationDetail,
 } from '#src/protocols/board/annotations.ts';
-import type { EditBatch } from '#src/protocols/board/messages.ts';
+import type { WireBatch } from '#src/protocols/gossip/messages.ts';
 import { ASK_EVERY_MS, REST_MS } from '#src/protocols/board/reader.ts';
 import { addRecordedText } from '#src/protocols/board/recorded.ts';
 import { SeenReports } from '#src/protocols/board/seen-reports.ts';
@@ -93,15 +93,15 @@ describe('WATCHED-4 a node that lies', () => {
     const { cluster, page } = healed();
     const liar = at(cluster, 3);
     const seen = new Map(idsOf(cluster).map((node) => [replicaKeyOf({ node, incarnation: 1 }), 99_999]));
-    liar.recordSeenEdits = () => liar['host'].record('has', seenAnnotationDetail(0, seen, 0));
-    function showPage(...batches: EditBatch[]): void {
-      liar.answerObserver = (_page, _frame, reply) =>
+    liar.telemetry.recordSeenEdits = () => liar.host.record('has', seenAnnotationDetail(0, seen, 0));
+    function showPage(...batches: WireBatch[]): void {
+      liar.telemetry.answerObserver = (_page, _frame, reply) =>
         reply(encodeBody({ edition: 0, chains: [], forked: [], heads: [], batches }));
       page.watch(800);
     }
-    function showPeers(...batches: EditBatch[]): void {
+    function showPeers(...batches: WireBatch[]): void {
       for (const id of [0, 1, 2].map((index) => idOf(cluster, index)))
-        step(cluster, 3, () => liar['send'](id, { type: 'tell', batches }));
+        step(cluster, 3, () => liar.host.send(id, { type: 'push', batches }));
       page.watch(3 * FETCHED_WITHIN_MS);
     }
     return { cluster, page, liar, board: page.board, showPage, showPeers };
@@ -109,7 +109,7 @@ describe('WATCHED-4 a node that lies', () => {
 
   test('can’t hold up the edits of others by never answering, and raises no alarm', () => {
     const { cluster, page, liar, board } = lying();
-    liar.answerObserver = () => {};
+    liar.telemetry.answerObserver = () => {};
     for (let count = 5; count < 12; count++) {
       page.watchEdit(0, plus(1));
       // The liar gets its turn, too.
@@ -162,7 +162,7 @@ describe('WATCHED-4 a node that lies', () => {
   });
 
   test.each([1, 2])(
-    'BOARD-13 loses its edits everywhere if it shows the class one, and the page %i others',
+    'GOSSIP-6 loses its edits everywhere if it shows the class one, and the page %i others',
     (length) => {
       const { cluster, page, liar, board, showPage, showPeers } = lying();
       showPage(signedBatch(liar, Array(length).fill({ action: plus(1) })));
@@ -171,7 +171,7 @@ describe('WATCHED-4 a node that lies', () => {
       expect(board.log.witnessed.has(replicaKeyOf({ ...liar.self, incarnation: 2 }))).toBe(false);
       const { edits: shown } = board;
       board.log.dropForked();
-      for (const edits of [shown, board.log.signed.edits.records, fromRecording(page).edits, at(cluster, 0).records])
+      for (const edits of [shown, board.log.edits.records, fromRecording(page).edits, at(cluster, 0).records])
         expect(edits).toHaveLength(4);
     },
   );
@@ -192,7 +192,7 @@ describe('WATCHED-4 a node that lies', () => {
     const { cluster, page, liar, board, showPage, showPeers } = lying();
     const further = signedBatch(liar, [{ action: plus(1) }], 3);
     showPage(signedBatch(liar, Array(31).fill({ action: type(0, 'x'.repeat(1_000)) })), further);
-    expect(board.log.signed.isNew(further)).toBe(true);
+    expect(board.log.edits.seen.has(replicaKeyOf(further))).toBe(false);
     showPeers(further);
     page.watchEdit(0, plus(1));
     expect(board.edits.at(-1)!.author.node).toBe(idOf(cluster, 0));
@@ -204,7 +204,7 @@ describe('WATCHED-4 a node that lies', () => {
     showPage(signedBatch(liar, [{ action: plus(1) }]));
     expect(board.edits).toHaveLength(5);
     page.boards.forget(idOf(cluster, 3));
-    expect(board.log.signed.edits.seen).toEqual(at(cluster, 0).seen);
+    expect(board.log.edits.seen).toEqual(at(cluster, 0).seen);
   });
 
   test('can only make the observer keep a few large reports, over all editions, and one after its removal', () => {
@@ -256,7 +256,8 @@ describe('WATCHED-4 a node that lies', () => {
 test('a node’s latest offer counts in whatever order the annotations come, unless it’s too long', () => {
   const { cluster, page } = watchedCluster(3);
   const offers = [['old', 'new'], ['taken back', null], ['x'.repeat(MAX_OFFER_BYTES + 1)]];
-  for (const [index, codes] of offers.entries()) for (const code of codes) at(cluster, index).recordOffer(code);
+  for (const [index, codes] of offers.entries())
+    for (const code of codes) at(cluster, index).telemetry.recordOffer(code);
   const annotations = annotationsOf(cluster, OFFER_KIND);
   for (const annotation of annotations.toReversed()) page.boards.add(annotation);
   const nodes = annotations.map(({ node }) => node);

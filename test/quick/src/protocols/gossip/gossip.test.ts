@@ -1,127 +1,73 @@
-import { describe, expect, test } from 'vitest';
-import { PUSH_GAP_MS, UnfitPayload } from '#src/protocols/gossip/gossip.ts';
-import { MAX_PAYLOAD_BYTES, MAX_SOURCES, MAX_BATCH_BYTES } from '#src/protocols/gossip/messages.ts';
-import type { Json } from '#src/node/vocabulary.ts';
-import { encodedBytes } from '#src/node/wire/frame.ts';
+import { expect, test } from 'vitest';
+import type { ReplicaKey } from '#src/node/replica.ts';
+import { type Batch, Gossip, type GossipMessage, MAX_HOLD_MS, SYNC_PERIOD_MS } from '#src/protocols/gossip/gossip.ts';
+import { VirtualTime } from '#src/simulator/virtual-time.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
-import { annotationsOf, at, idOf, link } from '../../../../support/simulated/clusters.ts';
-import {
-  gossipCluster,
-  HOPS_MS,
-  LONG_MS,
-  makeBroadcast,
-  STRANGER,
-  tell,
-} from '../../../../support/simulated/gossip-cluster.ts';
 
-describe('GOSSIP-1 a delivery', () => {
-  test('is at once at the origin, and says how it came, in the trace too', () => {
-    const { cluster, delivered } = gossipCluster(3);
-    link(cluster, [0, 1], [1, 2]);
-    at(cluster, 0).onDeliver(() => expect.unreachable())();
-    const { id } = at(cluster, 0).broadcast({ say: 'hi' });
-    const from = idOf(cluster, 0);
-    expect(id).toBe(`${from}.1.1`);
-    expect(delivered[0]).toHaveLength(1);
-    cluster.time.runFor(HOPS_MS);
-    for (const node of [0, 1, 2]) {
-      const how = { hops: node, heldMs: 0 };
-      const arrival = node === 0 ? 'origin' : 'eager';
-      const payload = { say: 'hi' };
-      expect(delivered[node]).toEqual([{ id, from, payload, outOfOrder: false, arrival, ...how }]);
-      const { node: by, detail } = annotationsOf(cluster, 'deliver')[node]!;
-      expect([by, detail]).toEqual([idOf(cluster, node), { id, from, by: arrival, ...how }]);
-    }
-  });
+const [ADA, BEN] = [testNodeId(1), testNodeId(2)];
 
-  test('is once, whatever comes again in whatever way', () => {
-    const { cluster, delivered } = gossipCluster(1);
-    for (const how of ['eager', 'graft'] as const)
-      at(cluster, 0).receive(STRANGER, { ...tell({}, { sequence: 3 }, {}), how });
-    at(cluster, 0).receive(STRANGER, {
-      type: 'repair',
-      broadcasts: [makeBroadcast()],
-      hasMore: false,
-      lost: [],
-    });
-    expect(delivered[0]!.map(({ id }) => id)).toEqual([`${STRANGER}.1.1`, `${STRANGER}.1.3`]);
-  });
+const clockOf = (counts: Record<string, number>) => new Map(Object.entries(counts) as [ReplicaKey, number][]);
 
-  test('is another one for another incarnation of the origin, which has heard of the first one too (GOSSIP-3)', () => {
-    const { cluster, payloads } = gossipCluster(2);
-    cluster.linkAll();
-    at(cluster, 0).broadcast('first life');
-    cluster.time.runFor(HOPS_MS);
-    cluster.members[0]!.crash();
-    cluster.restart(0, true);
-    cluster.time.runFor(LONG_MS);
-    at(cluster, 0).broadcast('second life');
-    cluster.time.runFor(HOPS_MS);
-    for (const node of [0, 1]) expect(payloads(node)).toEqual(['first life', 'second life']);
-  });
+const edit = (author: string, number: number, causes: Record<string, number> = {}): Batch => ({
+  author: author as ReplicaKey,
+  first: number,
+  last: number,
+  causes: clockOf(causes),
 });
 
-test('a payload is told as it was; what is too large or no plain JSON is refused', () => {
-  const { cluster, payloads } = gossipCluster(1);
-  const payload = { list: [1] };
-  at(cluster, 0).broadcast(payload);
-  payload.list.push(2);
-  expect(payloads(0)).toEqual([{ list: [1] }]);
-  for (const unfit of [NaN, new Date(0), 'x'.repeat(MAX_PAYLOAD_BYTES)])
-    expect(() => at(cluster, 0).broadcast(unfit as Json)).toThrow(UnfitPayload);
-});
+const nameOf = ({ author, last }: Batch) => `${author}${last}`;
 
-describe('what does not fit', () => {
-  test('a node takes nothing of its own incarnation from others', () => {
-    const { cluster, delivered } = gossipCluster(1);
-    at(cluster, 0).receive(STRANGER, tell({ origin: idOf(cluster, 0) }, { origin: idOf(cluster, 0), incarnation: 2 }));
-    expect(delivered[0]).toEqual([]);
-    expect(at(cluster, 0).broadcast('mine').id).toBe(`${idOf(cluster, 0)}.1.1`);
+function textOf(message: GossipMessage<Batch>): string {
+  if (message.type === 'push') return `push ${nameOf(message.batch)}`;
+  if (message.type === 'repair') return `repair ${message.batches.map(nameOf).join()}`;
+  return `${message.occasion} digest ${[...message.seen].map((entry) => entry.join('')).join()}`;
+}
+
+/** The algorithm without its layers, at a node whose neighbours are Ada and Ben. */
+function bare() {
+  const time = new VirtualTime();
+  const happenings: string[] = [];
+  const gossip = new Gossip<Batch>({
+    neighbours: () => [ADA, BEN],
+    randomNeighbour: () => BEN,
+    send: (to, message) => happenings.push(`to ${to === ADA ? 'Ada' : 'Ben'}: ${textOf(message)}`),
+    after: (delay, callback) => time.after(delay, callback),
+    deliver: ({ batch }) => happenings.push(`deliver ${nameOf(batch)}`) > 0,
   });
+  const after = (ms: number) => (time.runFor(ms), happenings.splice(0));
+  return { gossip, after };
+}
+
+test('GOSSIP-1 a pushed edit is delivered once, and pushed on to the other neighbours', () => {
+  const { gossip, after } = bare();
+  for (const from of [ADA, BEN]) gossip.receive(from, { type: 'push', batch: edit('a', 1) });
+  expect(after(0)).toEqual(['deliver a1', 'to Ben: push a1']);
+  gossip.publish(edit('c', 1));
+  expect(after(0)).toEqual(['to Ada: push c1', 'to Ben: push c1']);
 });
 
-describe('GOSSIP-11 what others pass on', () => {
-  const FORGED = { ...makeBroadcast({ payload: 'forged' }), payload: 'something else' };
-
-  test('counts only if its origin has signed it, and a forged one doesn’t stand in for the real one', () => {
-    const { cluster, payloads } = gossipCluster(2);
-    at(cluster, 0).receive(idOf(cluster, 1), tell(FORGED));
-    expect(payloads(0)).toEqual([]);
-    at(cluster, 0).receive(idOf(cluster, 1), tell({ payload: 'real' }));
-    expect(payloads(0)).toEqual(['real']);
-  });
-
-  test('needs no check if it comes from its origin', () => {
-    const { cluster, payloads } = gossipCluster(1);
-    at(cluster, 0).receive(STRANGER, tell({ payload: 'hi', proof: new Uint8Array() }));
-    expect(payloads(0)).toEqual(['hi']);
-  });
+test('GOSSIP-2 a digest gets a repair, and a digest back if its sender is ahead', () => {
+  const { gossip, after } = bare();
+  for (const batch of [edit('a', 1), edit('b', 1), edit('a', 2)]) gossip.append(batch);
+  gossip.receive(ADA, { type: 'digest', seen: clockOf({ a: 1, c: 1 }), occasion: 'routine' });
+  expect(after(0)).toEqual(['to Ada: repair b1,a2', 'to Ada: reply digest a2,b1']);
+  gossip.receive(ADA, { type: 'digest', seen: clockOf({ a: 2, b: 1, c: 1 }), occasion: 'reply' });
+  gossip.receive(ADA, { type: 'repair', batches: [edit('c', 1)] });
+  expect(after(0)).toEqual(['deliver c1']);
+  gossip.syncEverySecond();
+  expect(after(2 * SYNC_PERIOD_MS)).toEqual(Array(2).fill('to Ben: routine digest a2,b1,c1'));
 });
 
-test('no number of invented nodes makes this one forget its neighbours', () => {
-  const { cluster, payloads } = gossipCluster(3);
-  cluster.linkAll();
-  at(cluster, 1).broadcast('first');
-  cluster.time.runFor(LONG_MS);
-  for (let n = 100; n < 100 + MAX_SOURCES; n++) at(cluster, 0).receive(testNodeId(n), tell({ origin: testNodeId(n) }));
-  at(cluster, 1).broadcast('second');
-  cluster.time.runFor(LONG_MS);
-  expect(payloads(0)).toContain('second');
+test('GOSSIP-4 an edit waits for its causes and its author’s earlier ones, in whatever order they come', () => {
+  const { gossip, after } = bare();
+  for (const batch of [edit('b', 2), edit('b', 1, { a: 1 })]) gossip.receive(BEN, { type: 'push', batch });
+  expect(after(MAX_HOLD_MS - 1)).toEqual([]);
+  gossip.receive(ADA, { type: 'repair', batches: [edit('a', 1)] });
+  expect(after(MAX_HOLD_MS)).toEqual(['deliver a1', 'deliver b1', 'to Ada: push b1', 'deliver b2', 'to Ada: push b2']);
 });
 
-test('what follows closely goes together, after the first, in its order and in messages of about 64 KiB', () => {
-  const { cluster, of, payloads } = gossipCluster(2);
-  cluster.linkAll();
-  for (let n = 0; n < 20; n++) at(cluster, 0).broadcast(n);
-  cluster.time.runFor(2 * PUSH_GAP_MS);
-  expect(of('tell').map(({ message }) => message.broadcasts.length)).toEqual([1, 19]);
-  expect(payloads(1)).toEqual(Array.from({ length: 20 }, (_, n) => n));
-  for (let n = 0; n < 30; n++) at(cluster, 0).broadcast('x'.repeat(10_000));
-  // As soon as there's enough for a full message, it's sent.
-  cluster.time.runFor(2);
-  expect(payloads(1).length).toBeGreaterThan(40);
-  cluster.time.runFor(PUSH_GAP_MS + 5);
-  expect(payloads(1)).toHaveLength(50);
-  expect(of('tell').length).toBeLessThan(10);
-  for (const { message } of of('tell')) expect(encodedBytes(message)).toBeLessThan(MAX_BATCH_BYTES + 1_000);
+test('GOSSIP-4 if a cause doesn’t come, the edit is dropped, and its sender is asked for a repair', () => {
+  const { gossip, after } = bare();
+  gossip.receive(BEN, { type: 'push', batch: edit('b', 1, { a: 1 }) });
+  expect([after(MAX_HOLD_MS), gossip.heldBack.size]).toEqual([['to Ben: catch-up digest '], 0]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { INITIAL_CREDIT_BYTES, PROBE_AFTER_MS, RepairBudget } from '#src/protocols/gossip/repair-budget.ts';
+import { INITIAL_CREDIT_BYTES, PROBE_AFTER_MS, RepairBudget } from '#src/protocols/gossip/quotas/repair-budget.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 
 const ITEM_BYTES = 4_096;
@@ -13,14 +13,14 @@ function budgetFor(itemCount: number) {
   return { clock, ask };
 }
 
-test('ENTROPY-4 a neighbour that confirms one item at a time, and starts again, only gets its credit', () => {
+test('GOSSIP-8 a neighbour that confirms one item at a time, and starts again, only gets its credit', () => {
   const { ask } = budgetFor(100);
   let sentCount = 0;
   for (let i = 0; i < 500; i++) sentCount += ask(i % 100);
   expect(sentCount).toBeLessThanOrEqual(INITIAL_CREDIT_BYTES / ITEM_BYTES + 2 * 100);
 });
 
-test('ENTROPY-4 a link that loses every third repair never has to wait', () => {
+test('GOSSIP-8 a link that loses every third repair never has to wait', () => {
   const { ask } = budgetFor(1_000);
   for (let round = 0, hasCount = 0; hasCount < 1_000; round++) {
     const sentCount = ask(hasCount);
@@ -29,7 +29,7 @@ test('ENTROPY-4 a link that loses every third repair never has to wait', () => {
   }
 });
 
-test('ENTROPY-4 a neighbour without credit gets a probe, and then twice as much each time', () => {
+test('GOSSIP-8 a neighbour without credit gets a probe, and then twice as much each time', () => {
   const { clock, ask } = budgetFor(1_000);
   for (let hasCount = 0; hasCount <= 50; hasCount++) ask(hasCount);
   expect(ask(50)).toBe(0);

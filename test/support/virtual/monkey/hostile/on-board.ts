@@ -118,7 +118,7 @@ function meterHonestEdits({ honest, isHonest }: AttackedRoom): { bytes: number; 
   const cost = { bytes: 0, checks: 0 };
   let isReadingLie = false;
   for (const board of honest.map(boardOf)) {
-    const host = board['host'];
+    const host = board.host;
     const [{ send, hasSigned }, receive] = [host, board.receive.bind(board)];
     board.receive = (from, message) => {
       isReadingLie = !isHonest(from);

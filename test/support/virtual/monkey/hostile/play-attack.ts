@@ -10,7 +10,7 @@ import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 /** The teacher and all other students behave, so whatever goes wrong is the work of the hostile one. */
 
 /** What is attacked outside the labs and the board. `slow/class/live-monkey.test.ts` attacks the live class. */
-const PROTOCOLS = { broadcasts: 'gossip', leader: 'election' };
+const PROTOCOLS = { broadcasts: 'broadcast', leader: 'election' };
 
 /** Long enough for a broadcast or an election. */
 const STEP_MS: Milliseconds = 5_000;

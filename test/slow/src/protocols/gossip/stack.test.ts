@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { Random } from '#src/node/runtime/random.ts';
-import { MAX_HOLD_MS } from '#src/protocols/board/early-batches.ts';
-import type { BoardMessage, BoardMessageOf, PushedBatch } from '#src/protocols/board/messages.ts';
-import { WANT_TIMEOUT_MS } from '#src/protocols/board/requests.ts';
-import { TREE_IDLE_TIMEOUT_MS } from '#src/protocols/board/spreading.ts';
-import { IDLE_DIGESTS } from '#src/protocols/board/sync-limits.ts';
-import { PROMPTS_PER_SYNC } from '#src/protocols/gossip/allowance.ts';
-import { MAX_SOURCES } from '#src/protocols/gossip/messages.ts';
-import { MAX_FUTILE_REPAIRS } from '#src/protocols/gossip/repair-budget.ts';
+import { MAX_HOLD_MS } from '#src/protocols/gossip/gossip.ts';
+import { GRAFT_TIMEOUT_MS } from '#src/protocols/gossip/tuning/open-offers.ts';
+import { TREE_IDLE_TIMEOUT_MS } from '#src/protocols/gossip/tuning/plumtree.ts';
+import { IDLE_DIGESTS } from '#src/protocols/gossip/quotas/sync-quotas.ts';
+import { PROMPTS_PER_SYNC } from '#src/protocols/gossip/quotas/allowance.ts';
+import { MAX_MESSAGE_ITEMS, type WireMessage, type WireMessageOf } from '#src/protocols/gossip/messages.ts';
+import { MAX_FUTILE_REPAIRS } from '#src/protocols/gossip/quotas/repair-budget.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { add } from '../../../../support/merge/actions.ts';
 import {
@@ -28,10 +28,10 @@ import { type BoardCluster, boardCluster, write } from '../../../../support/simu
 /** Longer than a push takes through any of these classes, and shorter than the wait for a digest. */
 const PUSH_MS = 200;
 
-/** How many runs have arrived anywhere in the latest cluster, pushed or repaired. */
+/** How many batches have arrived anywhere in the latest cluster, pushed or repaired. */
 let copies: number;
 /** Changes a message on its way. Null drops it. */
-let tamper: (message: BoardMessage, from: number, to: number) => BoardMessage | null;
+let tamper: (message: WireMessage, from: number, to: number) => WireMessage | null;
 
 /** Boards that have settled, and that start `copies` and `tamper` anew. Links open later, except in a full mesh. */
 function settled(nodes: number, isFullMesh = true): BoardCluster {
@@ -70,7 +70,6 @@ function grid(size: number): BoardCluster {
   for (const index of indexesOf(cluster)) {
     if ((index + 1) % size > 0) link(cluster, [index, index + 1]);
     if (index + size < size ** 2) link(cluster, [index, index + size]);
-    at(cluster, index).columnNeighbours = idsOf(cluster).filter((_, other) => Math.abs(other - index) === size);
   }
   cluster.time.runFor(5_000);
   return cluster;
@@ -102,22 +101,10 @@ describe('an edit reaches each node about once', () => {
     const types = new Set<string>();
     tamper = (message) => (types.add(message.type), message.type === 'repair' ? null : message);
     allWrite(cluster);
-    // With this many authors at once, offers wait for each other.
-    cluster.time.runFor(5 * PUSH_MS);
+    cluster.time.runFor(PUSH_MS);
     expect(editCounts(cluster)).toEqual(Array(28).fill(28));
     expect(copies / (28 * 27)).toBeLessThan(1.2);
     expect(types).not.toContain('prune');
-  });
-
-  test('in a busy grid, where it still gets behind a gap in a column', () => {
-    const cluster = grid(7);
-    cluster.unlink(17, 24);
-    cluster.time.runFor(0);
-    tamper = (message) => (message.type === 'repair' ? null : message);
-    allWrite(cluster);
-    cluster.time.runFor(10 * PUSH_MS);
-    expect(editCounts(cluster)).toEqual(Array(49).fill(49));
-    expect(copies / (49 * 48)).toBeLessThan(1.4);
   });
 
   test.each([28, 60])('in a lecture of %i, while its author goes on typing', (nodes) => {
@@ -131,7 +118,23 @@ describe('an edit reaches each node about once', () => {
   });
 });
 
-describe('BOARD-23 what a tree misses is repaired, and the next edit is pushed', () => {
+test('in a busy grid, a first edit crosses each link once, and trees form as their authors go on', () => {
+  const cluster = grid(5);
+  const linkCount = 2 * 5 * 4;
+  tamper = (message) => (message.type === 'repair' ? null : message);
+  allWrite(cluster);
+  cluster.time.runFor(2 * PUSH_MS);
+  expect([new Set(editCounts(cluster)), copies]).toEqual([new Set([25]), 25 * linkCount]);
+  allWrite(cluster);
+  cluster.time.runFor(2 * PUSH_MS);
+  copies = 0;
+  allWrite(cluster);
+  cluster.time.runFor(2 * PUSH_MS);
+  expect(editCounts(cluster)).toEqual(Array(25).fill(75));
+  expect(copies / (25 * 24)).toBeLessThan(1.1);
+});
+
+describe('GOSSIP-2 what a tree misses is repaired, and the next edit is pushed', () => {
   function expectHealing(cluster: BoardCluster): void {
     const [before] = editCounts(cluster) as [number];
     write(cluster, 0, add('a'));
@@ -173,14 +176,14 @@ describe('BOARD-23 what a tree misses is repaired, and the next edit is pushed',
 
   test('if the neighbour whose offer it has taken doesn’t deliver, a node asks the next', () => {
     const cluster = lecture(28);
-    const relays = at(cluster, 0)['host'].neighbours();
+    const relays = at(cluster, 0).host.neighbours();
     const liar = indexOf(cluster, relays[0]!);
     tamper = (message, from) =>
-      message.type === 'repair' || (from === liar && message.type === 'tell') ? null : message;
+      message.type === 'repair' || (from === liar && message.type === 'push') ? null : message;
     write(cluster, 0, add('a'));
     cluster.time.runFor(PUSH_MS);
     expect(editCounts(cluster)).toContain(0);
-    cluster.time.runFor(2 * WANT_TIMEOUT_MS);
+    cluster.time.runFor(2 * GRAFT_TIMEOUT_MS);
     expect(editCounts(cluster)).toEqual(Array(28).fill(1));
   });
 
@@ -196,15 +199,15 @@ describe('BOARD-23 what a tree misses is repaired, and the next edit is pushed',
   });
 });
 
-test('BOARD-23 no edit is lost while a node prunes, grafts and restarts every tree, and claims to tell everybody', () => {
+test('GOSSIP-2 no edit is lost while a node prunes and grafts every tree, and claims to push to everybody', () => {
   const cluster = lecture(28);
   const everybody = idsOf(cluster);
+  const authors = everybody.map((id): [NodeId, number] => [id, 1]);
   const random = new Random(2);
   tamper = (message, from) => {
     if (from !== 1) return message;
-    if (message.type !== 'tell') return { type: random.below(2) === 0 ? 'prune' : 'graft', origins: everybody };
-    const lies = { hops: 0, resetsTree: true as const, sentTo: everybody };
-    return { ...message, batches: message.batches.map((batch) => ({ ...batch, ...lies })) };
+    if (message.type !== 'push') return { type: random.below(2) === 0 ? 'prune' : 'graft', authors };
+    return { ...message, recipients: everybody };
   };
   for (let round = 0; round < 2; round++) allWrite(cluster);
   cluster.time.runFor(2 * TREE_IDLE_TIMEOUT_MS);
@@ -233,42 +236,40 @@ test.each(['quiet', 'busy'])('a repair goes on along a %s line, without waiting 
   expect(editCounts(cluster)).toEqual(Array(8).fill(mood === 'busy' ? 2 : 1));
 });
 
-test.each([
-  { where: 'a full mesh', classOf: () => settled(8), authorCount: 2, repaired: 6 },
-  { where: 'a grid', classOf: () => grid(7), authorCount: 49, repaired: 39 },
-])('while $authorCount write in $where, a repair isn’t announced', ({ classOf, authorCount, repaired }) => {
-  const cluster = classOf();
+test('while two write in a full mesh, a repair isn’t announced', () => {
+  const cluster = settled(8);
+  const [authorCount, repaired] = [2, 6];
   const lateAuthor = 0;
   // One node misses the push of one author.
   tamper = (message, _from, to) => {
-    if (to !== repaired || message.type !== 'tell') return message;
+    if (to !== repaired || message.type !== 'push') return message;
     const batches = message.batches.filter(({ node }) => node !== idOf(cluster, lateAuthor));
     return { ...message, batches };
   };
   for (const index of indexesOf(cluster).slice(0, authorCount)) write(cluster, index, add('a'));
   cluster.time.runFor(2 * PUSH_MS);
   const author = at(cluster, lateAuthor);
-  const batches = [author['batches'].find(author.self, 1)!];
+  const batches = [author.gossip.log.find(({ wire }) => wire.node === author.self.node)!.wire];
   expect(editCounts(cluster)[repaired]).toBe(authorCount - 1);
 
   const typesSent = new Set<string>();
   tamper = (message, from) => (from === repaired && typesSent.add(message.type), message);
   step(cluster, repaired, (board) =>
-    board.receive(board['host'].neighbours()[0]!, { type: 'repair', batches, hasMore: false }),
+    board.receive(board.host.neighbours()[0]!, { type: 'repair', batches, hasMore: false }),
   );
   cluster.time.runFor(2 * DELAY_MS);
   expect(editCounts(cluster)[repaired]).toBe(authorCount);
   expect(typesSent).not.toContain('checksum');
 });
 
-test('TREE-10 prunes and grafts for invented authors cost no copies', () => {
+test('GOSSIP-8 prunes and grafts for invented authors cost no copies', () => {
   const cluster = settled(8);
-  const origins = Array.from({ length: MAX_SOURCES }, (_, i) => testNodeId(i));
+  const authors = Array.from({ length: MAX_MESSAGE_ITEMS }, (_, i): [NodeId, number] => [testNodeId(i), 1]);
   write(cluster, 0, add('a'));
   for (const type of ['prune', 'graft'] as const) {
     cluster.time.runFor(PUSH_MS);
     for (const index of indexesOf(cluster).slice(2))
-      step(cluster, index, (board) => board.receive(idOf(cluster, 1), { type, origins }));
+      step(cluster, index, (board) => board.receive(idOf(cluster, 1), { type, authors }));
     copies = 0;
     write(cluster, 0, add('a'));
     cluster.time.runFor(PUSH_MS);
@@ -276,37 +277,28 @@ test('TREE-10 prunes and grafts for invented authors cost no copies', () => {
   }
 });
 
-describe('a relay that overtakes the author can’t start a flood', () => {
-  /** The second node brings the first one's next edit to the third, with these claims. */
-  function copiesOfRelayedEdit(pauseMs: number, claims: Partial<PushedBatch>): number {
+test.each([PUSH_MS, TREE_IDLE_TIMEOUT_MS + PUSH_MS])(
+  'a relay that overtakes the author after %i ms starts no flood',
+  (pauseMs) => {
     const cluster = settled(8);
     write(cluster, 0, add('a'));
     cluster.time.runFor(pauseMs);
     write(cluster, 0, add('a'));
-    const author = at(cluster, 0);
-    const batches = [{ ...author['batches'].find(author.self, 2)!, ...claims }];
-    step(cluster, 2, (board) => board.receive(idOf(cluster, 1), { type: 'tell', batches }));
+    const batches = [at(cluster, 0).gossip.log.at(-1)!.wire];
+    step(cluster, 2, (board) => board.receive(idOf(cluster, 1), { type: 'push', batches, recipients: [] }));
     copies = 0;
     cluster.time.runFor(PUSH_MS);
-    return copies;
-  }
+    expect(copies).toBe(7);
+  },
+);
 
-  test.each([
-    ['by inventing a pause', PUSH_MS],
-    ['by hiding the recipients after a real pause', TREE_IDLE_TIMEOUT_MS + PUSH_MS],
-  ])('%s', (_how, pauseMs) => {
-    // The author tells seven nodes, and the third may tell the author.
-    expect(copiesOfRelayedEdit(pauseMs, { resetsTree: true })).toBeLessThanOrEqual(8);
-  });
-});
-
-describe('BOARD-29 what a neighbour can make a board send is limited', () => {
+describe('GOSSIP-8 what a neighbour can make a board send is limited', () => {
   const emptyDigest = { type: 'digest' as const, chains: [], forked: [], isReply: false };
-  const chainOf = (node = testNodeId(9)): BoardMessageOf<'digest'>['chains'][number] => [node, 1, 1, new Uint8Array()];
+  const chainOf = (node = testNodeId(9)): WireMessageOf<'digest'>['chains'][number] => [node, 1, 1, new Uint8Array()];
   const SECONDS = 40;
   const MAX_PROMPTED = IDLE_DIGESTS.burst + SECONDS * (IDLE_DIGESTS.perSecond + PROMPTS_PER_SYNC);
 
-  test.each<[string, BoardMessage['type'], number, (cluster: BoardCluster) => BoardMessage]>([
+  test.each<[string, WireMessage['type'], number, (cluster: BoardCluster) => WireMessage]>([
     ['has nothing', 'repair', MAX_FUTILE_REPAIRS, () => emptyDigest],
     ['is ahead', 'digest', MAX_PROMPTED + SECONDS, () => ({ ...emptyDigest, chains: [chainOf()] })],
     ['has more', 'digest', MAX_PROMPTED + SECONDS, () => ({ type: 'repair', batches: [], hasMore: true })],
@@ -333,18 +325,18 @@ describe('BOARD-29 what a neighbour can make a board send is limited', () => {
 
   test('if it takes up an offer again and again', () => {
     const cluster = lecture(28);
-    const wants: [BoardMessage, number, number][] = [];
+    const grafts: [WireMessage, number, number][] = [];
     tamper = (message, from, to) => {
-      if (message.type === 'want') wants.push([message, from, to]);
+      if (message.type === 'graft') grafts.push([message, from, to]);
       return message;
     };
     write(cluster, 0, add('a'));
     cluster.time.runFor(PUSH_MS);
     copies = 0;
-    for (const [message, from, to] of wants.slice())
+    for (const [message, from, to] of grafts.slice())
       step(cluster, to, (board) => board.receive(idOf(cluster, from), message));
     cluster.time.runFor(PUSH_MS);
-    expect([wants.length > 0, copies]).toEqual([true, 0]);
+    expect([grafts.length > 0, copies]).toEqual([true, 0]);
   });
 
   const EDITS = 150;
@@ -361,17 +353,17 @@ describe('BOARD-29 what a neighbour can make a board send is limited', () => {
     for (let edit = 0; edit < EDITS; edit++) {
       write(cluster, author, add('a'));
       cluster.time.runFor(200);
-      history.push(at(cluster, reader)['batches'].digest());
+      history.push(at(cluster, reader).gossip.digest());
       const digest = { ...emptyDigest, ...history.at(-5) };
       step(cluster, reader, (board) => {
-        board['sender'].receive(idOf(cluster, liar), { type: 'graft', origins: [idOf(cluster, author)] });
-        board['receiveDigest'](idOf(cluster, liar), digest);
+        board.gossip.receive(idOf(cluster, liar), { type: 'graft', authors: [[idOf(cluster, author), 1]] });
+        board.gossip.receive(idOf(cluster, liar), digest);
       });
     }
     expect(copiesToLiar / EDITS).toBeLessThan(2.5);
   });
 
-  test('BOARD-23 but the hub of a star keeps up with links that lose a third', () => {
+  test('GOSSIP-2 but the hub of a star keeps up with links that lose a third', () => {
     const cluster = settled(12, false);
     for (const index of indexesOf(cluster).slice(1)) link(cluster, [0, index]);
     const random = new Random(1);
@@ -382,7 +374,7 @@ describe('BOARD-29 what a neighbour can make a board send is limited', () => {
     expect(new Set(editCounts(cluster))).toEqual(new Set([25 * 12]));
   });
 
-  test('BOARD-23 but one that really heard nothing for a minute has everything five seconds later', () => {
+  test('GOSSIP-2 but one that really heard nothing for a minute has everything five seconds later', () => {
     const cluster = settled(2);
     tamper = (message, from) => (from === 0 ? null : message);
     for (let edit = 0; edit < 300; edit++) {
@@ -399,9 +391,9 @@ describe('an answer that arrives before its question', () => {
   /** The third node gets the second's answer, but the first's question is held up. */
   function answeredEarly() {
     const cluster = settled(3);
-    const heldUp: BoardMessage[] = [];
+    const heldUp: WireMessage[] = [];
     tamper = (message, from, to) => {
-      if (from === 0 && to === 2 && message.type === 'tell') heldUp.push(message);
+      if (from === 0 && to === 2 && message.type === 'push') heldUp.push(message);
       return to === 2 && (from === 0 || message.type === 'repair') ? null : message;
     };
     for (const index of [0, 1]) {
@@ -413,7 +405,7 @@ describe('an answer that arrives before its question', () => {
     return { cluster, question: heldUp[0]! };
   }
 
-  test('BOARD-28 waits for it, and is applied in a step for which the question’s sender doesn’t pay', () => {
+  test('GOSSIP-7 waits for it, and is applied in a step for which the question’s sender doesn’t pay', () => {
     const { cluster, question } = answeredEarly();
     step(cluster, 2, (board) => board.receive(idOf(cluster, 0), question));
     expect(editCounts(cluster)).toEqual([2, 2, 1]);
@@ -421,20 +413,19 @@ describe('an answer that arrives before its question', () => {
     expect(editCounts(cluster)).toEqual([2, 2, 2]);
   });
 
-  test('BOARD-28 isn’t held if its sender’s last one took long to apply, and comes by a sync instead', () => {
+  test('GOSSIP-7 isn’t held if its sender’s last one took long to apply, and comes by a sync instead', () => {
     const { cluster, question } = answeredEarly();
     const board = at(cluster, 2);
     step(cluster, 2, () => board.receive(idOf(cluster, 0), question));
     // Code takes no virtual time, so the clock jumps while the answer is applied.
-    const { monotonic } = board['host'];
-    board.onChange(() => (board['host'].monotonic = () => monotonic() + 100));
+    const { monotonic } = board.host;
+    board.onChange(() => (board.host.monotonic = () => monotonic() + 100));
     cluster.time.runFor(1);
     blackhole(cluster, [0, 2]);
     for (const index of [0, 1]) {
       write(cluster, index, add('a'));
       cluster.time.runFor(4 * DELAY_MS);
     }
-    expect(board['earlyBatches'].isEmpty).toBe(true);
     cluster.time.runFor(PUSH_MS);
     expect(editCounts(cluster)).toEqual([4, 4, 4]);
   });

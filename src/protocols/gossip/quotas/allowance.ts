@@ -1,6 +1,6 @@
-import { type Rate, TokenBucket } from '../../node/network/token-bucket.ts';
-import type { Host } from '../../node/runtime/host.ts';
-import type { NodeId } from '../../node/vocabulary.ts';
+import { type Rate, TokenBucket } from '../../../node/network/token-bucket.ts';
+import type { Host } from '../../../node/runtime/host.ts';
+import type { NodeId } from '../../../node/vocabulary.ts';
 
 /**
  * For messages that a neighbour can prompt at will, such as digests. The burst covers the rounds after a heal. In the

@@ -1,11 +1,9 @@
-import { type Rate, TokenBucket } from '../../node/network/token-bucket.ts';
-import type { Host } from '../../node/runtime/host.ts';
-import type { NodeId } from '../../node/vocabulary.ts';
-import { encodedBytes } from '../../node/wire/frame.ts';
-import { Allowance, PROMPTS_PER_SYNC } from '../gossip/allowance.ts';
-import { MAX_BATCH_ITEMS, splitIntoMessages } from '../gossip/messages.ts';
-import { HEADER_BYTES, RepairBudget } from '../gossip/repair-budget.ts';
-import type { BoardMessageOf, EditBatch } from './messages.ts';
+import { type Rate, TokenBucket } from '../../../node/network/token-bucket.ts';
+import type { Host } from '../../../node/runtime/host.ts';
+import type { NodeId } from '../../../node/vocabulary.ts';
+import { bytesOf, MAX_MESSAGE_ITEMS, splitIntoMessages, type WireBatch, type WireMessageOf } from '../messages.ts';
+import { Allowance, PROMPTS_PER_SYNC } from './allowance.ts';
+import { HEADER_BYTES, RepairBudget } from './repair-budget.ts';
 
 /** The most messages in one reply: half a second at 8 Mbit/s. A node that lacks more asks again. */
 const MAX_REPAIR_MESSAGES = 8;
@@ -13,10 +11,7 @@ const MAX_REPAIR_MESSAGES = 8;
 /** About the size of a digest, once a whole class has written. */
 const DIGEST_BYTES = 2 * 1024;
 
-/** About the size of a batch without its edits and its signature. */
-const BATCH_OVERHEAD_BYTES = 100;
-
-/** The digests that a quota holds and earns while the board is empty, and nobody writes. */
+/** The digests that a quota holds and earns while the log is empty, and nobody writes. */
 export const IDLE_DIGESTS: Rate = { burst: 8, perSecond: 0.25 };
 
 /** Without this bound, probes and one large batch could keep a lossy link in debt for ever. */
@@ -28,8 +23,8 @@ const MAX_DEBT_BYTES = IDLE_DIGESTS.burst * DIGEST_BYTES;
  */
 const SPARE_COPIES = 3;
 
-/** A full quota also holds the board this many times. A new neighbour's is full: it may lack everything, and lose half. */
-const MAX_SAVED_BOARDS = 8;
+/** A full quota also holds the log this many times. A new neighbour's is full: it may lack everything, and lose half. */
+const MAX_SAVED_LOGS = 8;
 
 interface Quota {
   readonly bytes: TokenBucket;
@@ -38,25 +33,24 @@ interface Quota {
 }
 
 /**
- * Limits what one neighbour can make a board send by syncing. The board's own periodic syncs are never limited.
+ * Limits what one neighbour can make a node send by syncing. The node's own routine syncs are never limited.
  *
- * As in gossip, `RepairBudget` slows down repairs that don't arrive, and an `Allowance` paces digests. But a liar can let
+ * `RepairBudget` slows down repairs that don't arrive, and an `Allowance` paces digests. But a liar can let
  * each repair arrive at the second try, and ask all of its neighbours at once. So pushes, repairs and digests are all paid
  * from the neighbour's quota of bytes, which grows with what this node receives and pushes anyway.
  */
-export class SyncLimits {
+export class SyncQuotas {
   readonly #host: Pick<Host<never>, 'monotonic'>;
-  readonly #boardBytes: () => number;
-  readonly #repairs: RepairBudget<EditBatch>;
+  readonly #repairs: RepairBudget<WireBatch>;
   readonly #prompts: Allowance;
   readonly #quotas = new Map<NodeId, Quota>();
   /** What each quota has earned so far. It's credited when a quota is used, so an edit needn't visit all of them. */
   #earnedBytes = 0;
+  #logBytes = 0;
 
-  constructor(host: Pick<Host<never>, 'monotonic'>, boardBytes: () => number) {
+  constructor(host: Pick<Host<never>, 'monotonic'>) {
     this.#host = host;
-    this.#boardBytes = boardBytes;
-    this.#repairs = new RepairBudget<EditBatch>(host, bytesOf);
+    this.#repairs = new RepairBudget<WireBatch>(host, bytesOf);
     this.#prompts = new Allowance(host);
   }
 
@@ -64,13 +58,18 @@ export class SyncLimits {
     this.#quotaOf(neighbour);
   }
 
+  noteRestored(batch: WireBatch): void {
+    this.#logBytes += bytesOf(batch);
+  }
+
   /** Call it for each batch that this node has signed or accepted. */
-  noteNew(batch: EditBatch): void {
+  noteNew(batch: WireBatch): void {
+    this.#logBytes += bytesOf(batch);
     this.#earnedBytes += bytesOf(batch) * (1 + SPARE_COPIES / Math.max(1, this.#quotas.size));
   }
 
   /** A push is never held back. It earns all other neighbours a copy, so the hub of a star has plenty for a lossy link. */
-  notePushed(neighbour: NodeId, batches: readonly EditBatch[]): void {
+  notePushed(neighbour: NodeId, batches: readonly WireBatch[]): void {
     const bytes = bytesOfAll(batches);
     this.#spend(neighbour, bytes);
     this.#quotaOf(neighbour).creditedBytes += bytes;
@@ -78,14 +77,14 @@ export class SyncLimits {
   }
 
   /** The reply to a neighbour whose digest lacks these batches. */
-  repairsFor(neighbour: NodeId, missing: readonly EditBatch[]): BoardMessageOf<'repair'>[] {
+  repairsFor(neighbour: NodeId, missing: readonly WireBatch[]): WireMessageOf<'repair'>[] {
     // A node only loses batches in a crash, which closes its links. So this digest is out of date, or a lie.
     if (missing.some((batch) => this.#repairs.hasConfirmed(neighbour, batch))) return [];
-    const candidates = splitIntoMessages(missing.slice(0, MAX_REPAIR_MESSAGES * MAX_BATCH_ITEMS), encodedBytes);
+    const candidates = splitIntoMessages(missing.slice(0, MAX_REPAIR_MESSAGES * MAX_MESSAGE_ITEMS), bytesOf);
     const wanted = candidates.slice(0, MAX_REPAIR_MESSAGES).flat();
     const granted = this.#repairs.grant(neighbour, wanted, this.#bytesLeftFor(neighbour));
     if (granted.length > 0) this.#spend(neighbour, HEADER_BYTES + bytesOfAll(granted));
-    return splitIntoMessages(granted, encodedBytes).map((batches, i, parts) => ({
+    return splitIntoMessages(granted, bytesOf).map((batches, i, parts) => ({
       type: 'repair',
       batches,
       hasMore: i === parts.length - 1 && granted.length < missing.length,
@@ -109,8 +108,8 @@ export class SyncLimits {
     this.#refundPrompts(partner, PROMPTS_PER_SYNC);
   }
 
-  /** New batches pay for the digests that fetch them, so a large board arrives without a pause. */
-  noteRepaired(neighbour: NodeId, batches: readonly EditBatch[]): void {
+  /** New batches pay for the digests that fetch them, so a large log arrives without a pause. */
+  noteRepaired(neighbour: NodeId, batches: readonly WireBatch[]): void {
     this.#refundPrompts(neighbour, bytesOfAll(batches) / DIGEST_BYTES);
   }
 
@@ -150,17 +149,12 @@ export class SyncLimits {
 
   #quotaRate(): Rate {
     return {
-      burst: IDLE_DIGESTS.burst * DIGEST_BYTES + MAX_SAVED_BOARDS * this.#boardBytes(),
+      burst: IDLE_DIGESTS.burst * DIGEST_BYTES + MAX_SAVED_LOGS * this.#logBytes,
       perSecond: IDLE_DIGESTS.perSecond * DIGEST_BYTES,
     };
   }
 }
 
-/** An estimate, because encoding a batch for each neighbour would slow down every edit. */
-function bytesOf({ edits, proof }: EditBatch): number {
-  return edits.reduce((sum, { length }) => sum + length, BATCH_OVERHEAD_BYTES + proof.length);
-}
-
-function bytesOfAll(batches: readonly EditBatch[]): number {
+function bytesOfAll(batches: readonly WireBatch[]): number {
   return batches.reduce((sum, batch) => sum + bytesOf(batch), 0);
 }

@@ -1,6 +1,6 @@
-import type { Host } from '../../node/runtime/host.ts';
-import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { MAX_BATCH_BYTES } from './messages.ts';
+import type { Host } from '../../../node/runtime/host.ts';
+import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
+import { MAX_MESSAGE_BYTES } from '../messages.ts';
 
 /**
  * Flow control for repairs. A liar that claims to lack everything looks just like a node with amnesia behind a link
@@ -85,7 +85,7 @@ export class RepairBudget<Item extends object> {
   /** The last item may exceed the credit, so that no item is too large to be repaired. */
   #spend(account: Account<Item>, lacking: readonly Item[], limitBytes: number): Item[] {
     const { creditBytes } = account;
-    const maxBytes = Math.max(MAX_CREDIT_SHARE * creditBytes, Math.min(creditBytes, MAX_BATCH_BYTES));
+    const maxBytes = Math.max(MAX_CREDIT_SHARE * creditBytes, Math.min(creditBytes, MAX_MESSAGE_BYTES));
     const repair: Item[] = [];
     let bytes = 0;
     for (const item of lacking) {
