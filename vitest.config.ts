@@ -5,6 +5,7 @@ import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config
 import { parseCLI } from 'vitest/node';
 import { sandboxed } from './client/sandbox/vite-plugin.ts';
 import { Tally } from './test/tools/tally.js';
+import { type Misprint, withMisprint } from './test/tools/misprint.ts';
 
 /**
  * A test's folder says when it runs: see `test/README.md`. The mode chooses the tiers, and a path finds tests in all
@@ -30,10 +31,7 @@ const misprints = {
   transform(code: string, id: string) {
     const [, change] = id.match(/[?&]misprint=([^&]*)/) ?? [];
     if (change === undefined) return undefined;
-    const [from, to] = JSON.parse(decodeURIComponent(change)) as [string, string];
-    const parts = code.split(from);
-    if (parts.length !== 2) throw new Error(`${id.split('?')[0]} has ${parts.length - 1} times: ${from}`);
-    return parts.join(to);
+    return withMisprint(code, id.split('?')[0]!, JSON.parse(decodeURIComponent(change)) as Misprint);
   },
 } as const;
 

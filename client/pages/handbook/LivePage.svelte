@@ -1,13 +1,15 @@
 <script lang="ts">
   import type { LabPage } from '#src/course/handbook/page.ts';
+  import { LENS_TITLES } from '#src/room/live/live-class.ts';
   import { site } from '../../route.ts';
+  import LensCode from './LensCode.svelte';
 
-  /** What to try in the live class, and what it leaves out. */
+  /** What to try in the live class, the code behind each lens, and what it leaves out. */
   const { pages }: { pages: ReadonlyMap<string, LabPage> } = $props();
 
   const LENSES = [
     {
-      title: 'Gossip',
+      lens: 'gossip',
       shows: 'The arrows show from which neighbour each node has got one thing.',
       tries: [
         'Ask how many hops a thing needs from one corner to the opposite one. Then let a student in a corner add one.',
@@ -17,7 +19,7 @@
       lab: 'rumours',
     },
     {
-      title: 'Clocks',
+      lens: 'clocks',
       shows: 'Each thing carries a vector, which counts how many things of each node its author had seen.',
       tries: [
         'Let one student add a thing, and another only when it has reached them. The first happened before the second.',
@@ -27,7 +29,7 @@
       lab: 'who-knew-what',
     },
     {
-      title: 'Merge',
+      lens: 'merge',
       shows:
         'Every phone has three replicas of the list. Last write wins treats the whole list as one value. Yjs and Automerge are CRDT libraries, which merge it thing by thing.',
       tries: [
@@ -38,7 +40,7 @@
       lab: 'one-list-two-sides',
     },
     {
-      title: 'Leader',
+      lens: 'leader',
       shows: 'Raft’s election runs all the while. A leader needs the votes of a quorum: more than half of the voters.',
       tries: [
         'Unplug the leader. Another is elected in a later term, while the old one still believes that it leads.',
@@ -47,7 +49,7 @@
       ],
       lab: 'two-kings',
     },
-  ];
+  ] as const;
 </script>
 
 <svelte:head><title>The live class · Handbook · Netsplit</title></svelte:head>
@@ -60,19 +62,22 @@
     <b>Start the live class</b> in your room. <b>Next</b> then splits the class, heals it, and goes on to the next of four
     lenses, which all show the same running system.
   </p>
+  <p class="on-screen">
+    Below each lens is its algorithm, straight from the source. A phone runs it inside further layers, which check
+    signatures, set quotas, store what it has, and leave out copies that nobody needs.
+  </p>
 </div>
-<div class="pair">
-  {#each LENSES as { title, shows, tries, lab } (title)}
-    <section class="stack">
-      <h2>{title}</h2>
-      <p>{shows}</p>
-      <ul class="bullets">
-        {#each tries as text (text)}<li>{text}</li>{/each}
-      </ul>
-      <p>The lab <a href={site.handbook(lab)}>{pages.get(lab)!.title}</a> explains it step by step.</p>
-    </section>
-  {/each}
-</div>
+{#each LENSES as { lens, shows, tries, lab } (lens)}
+  <section class="stack">
+    <h2>{LENS_TITLES[lens]}</h2>
+    <p>{shows}</p>
+    <ul class="bullets">
+      {#each tries as text (text)}<li>{text}</li>{/each}
+    </ul>
+    <p>The lab <a href={site.handbook(lab)}>{pages.get(lab)!.title}</a> explains it step by step.</p>
+    <LensCode {lens} />
+  </section>
+{/each}
 <section class="stack">
   <h2>What a real system does differently</h2>
   <p>
@@ -81,3 +86,9 @@
     of log n rounds. And a real Raft cluster has three or five voters, each with a connection to all others.
   </p>
 </section>
+
+<style>
+  ul {
+    max-width: 46rem;
+  }
+</style>

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { site } from '#client/route.ts';
@@ -9,7 +11,9 @@ import { GLOSSARY_PAGE, LIVE_PAGE, TERM_PAGE } from '#src/course/handbook/page-n
 import { PUZZLES } from '#src/course/puzzles.ts';
 import { minutesOf } from '#src/lesson/plan/plan.ts';
 import { EXAMPLES } from '#src/protocols/merge/comparison/examples.ts';
+import { LENSES } from '#src/room/live/live-class.ts';
 import { findBarriers, listenForErrors } from '../../gallery/faults.ts';
+import { REPOSITORY } from '../../support/repository.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { HANDBOOK_PAGE, LAB, ROOM, TEACHER } from '../../support/tabs/controls.ts';
 import { part, words } from '../../support/tabs/parts.ts';
@@ -66,6 +70,17 @@ async function faultsOf(page: Page): Promise<string[]> {
 test.for(['', GLOSSARY_PAGE, LIVE_PAGE, TERM_PAGE])('/handbook/%s has no dead link and no barrier', async (name) => {
   const { page, errors } = await open(name);
   expect([...(await faultsOf(page)), ...errors.take()]).toEqual([]);
+});
+
+test('the live class’s page has the very file behind each lens, and still no barrier', async () => {
+  const { page } = await open(LIVE_PAGE);
+  const figures = page.locator('section > figure');
+  await figures.nth(LENSES.length - 1).waitFor();
+  for (const figure of await figures.all()) {
+    const path = (await figure.locator('code').textContent())!;
+    expect(await figure.locator('pre').textContent(), path).toBe(readFileSync(join(REPOSITORY, path), 'utf8'));
+  }
+  expect(await faultsOf(page)).toEqual([]);
 });
 
 test.for(LABS)(

@@ -1,4 +1,6 @@
+import type * as bundler from 'rolldown';
 import { vi } from 'vitest';
+import { type Misprint, withMisprint } from '../../tools/misprint.ts';
 import type { Check } from './checks.ts';
 
 /** One deliberate bug in a module. Only tests can switch it in. */
@@ -11,7 +13,7 @@ export interface Mutant {
   readonly withFaultsOff: 'caught' | 'missed';
   readonly replace: (original: unknown) => object;
   /** See `textMutant`. */
-  readonly change?: Change;
+  readonly change?: Misprint;
 }
 
 /**
@@ -21,7 +23,6 @@ export interface Mutant {
 export function textMutant(description: Omit<Mutant, 'replace'>, from: string, to: string): Mutant {
   return { ...description, replace: (changed) => changed as object, change: [from, to] };
 }
-type Change = readonly [from: string, to: string];
 
 /** @param replace gets the module's exports, and returns those that differ */
 export function mutant<Module extends object>(
@@ -40,10 +41,21 @@ export function switchIn({ module, replace, change }: Mutant): void {
     const original = change ? await import(path + query) : await importOriginal<object>();
     return { ...original, ...replace(original) };
   });
+  if (change === undefined) return;
+  // The virtual class bundles the product by itself.
+  const transform = (code: string, id: string) => (id === path ? withMisprint(code, path, change) : null);
+  vi.doMock('rolldown', async (importOriginal) => {
+    const { rolldown } = await importOriginal<typeof bundler>();
+    return {
+      rolldown: (options: bundler.InputOptions) =>
+        rolldown({ ...options, plugins: [{ name: 'misprint', transform }, options.plugins] }),
+    };
+  });
 }
 
 export function switchOut({ module }: Mutant): void {
   vi.doUnmock(pathOf(module));
+  vi.doUnmock('rolldown');
 }
 
 function pathOf(module: string): string {

@@ -1,6 +1,7 @@
 import { CORE_MUTANTS } from './core-mutants.ts';
 import { MEMBERSHIP_MUTANTS } from './membership-mutants.ts';
 import { GOSSIP_MUTANTS } from './gossip-mutants.ts';
+import { LENS_MUTANTS } from './lens-mutants.ts';
 import { LIBRARY_MUTANTS } from './library-mutants.ts';
 import { LOCK_MUTANTS } from './lock-mutants.ts';
 import { MERGE_MUTANTS } from './merge-mutants.ts';
@@ -13,6 +14,7 @@ import { RAFT_MUTANTS } from './raft-mutants.ts';
 export const MUTANTS: readonly Mutant[] = [
   ...CORE_MUTANTS,
   ...GOSSIP_MUTANTS,
+  ...LENS_MUTANTS,
   ...OVERLAY_MUTANTS,
   ...MEMBERSHIP_MUTANTS,
   ...MERGE_MUTANTS,

@@ -13,20 +13,14 @@ import {
   lineNumbers,
   tooltips,
 } from '@codemirror/view';
-import { tags } from '@lezer/highlight';
+import { CODE_COLOURS } from '../../../views/code/colours.ts';
 import { copyBlockedStyles } from './blocked-styles.ts';
 import { hostCompletion } from './completion.ts';
 import type { EditorHelp } from './editor-help.ts';
 
 /** The code editor: CodeMirror in a shadow root, where the page's Content-Security-Policy allows its styles. */
 
-const colours = HighlightStyle.define([
-  { tag: tags.comment, color: 'var(--text-muted)', fontStyle: 'italic' },
-  { tag: [tags.keyword, tags.bool, tags.null], color: 'var(--hue-pink)' },
-  { tag: [tags.string, tags.number], color: 'var(--hue-green)' },
-  { tag: [tags.typeName, tags.className], color: 'var(--hue-amber)' },
-  { tag: [tags.function(tags.variableName), tags.function(tags.propertyName)], color: 'var(--hue-blue)' },
-]);
+const colours = HighlightStyle.define(CODE_COLOURS);
 
 const theme = EditorView.theme({
   '&': { height: '100%', color: 'var(--text)', background: 'var(--surface-raised)', fontSize: '0.9375rem' },
