@@ -28,7 +28,7 @@ const BOARD_VIEW = 'client/pages/student/board/OwnBoard.svelte';
 const TELEMETRY = 'client/session/student/reporting/telemetry.ts';
 const TEACHER_CHANGES = 'client/pages/student/node/TeacherChanges.svelte';
 const CLOCK_OFFSETS = 'client/pages/student/node/ClockOffsets.svelte';
-const ELECTIONS = 'src/protocols/consensus.ts';
+const STORES = 'client/session/student/tab-stores.ts';
 const MACS = 'src/room/identity/macs.ts';
 /** As one file, it takes fewer requests while a class waits for a question. */
 const ACTIVITY = 'client/session/student/tab-activity.ts';
@@ -299,7 +299,7 @@ const FOLLOWS = {
     HELP,
     CONSOLE_HELP,
     TEACHER_CHANGES,
-    ELECTIONS,
+    STORES,
     MACS,
     ACTIVITY,
     OWN_ACTIVITY,

@@ -6,7 +6,7 @@ import { VOTES } from '#src/lesson/lab-kit/votes.ts';
 
 /** A lab's name is also that of its protocol, of its page in the handbook, and of a scenario of `netsplit sim`. */
 const RESERVED_NAMES = [
-  ...'board election gossip grid-raft kv lock membership overlay self-fencing timesync'.split(' '),
+  ...'board gossip grid-raft lock membership overlay timesync'.split(' '),
   ...'glossary live term the-shared-board'.split(' '),
   ...'board-automerge board-yjs causal class models raft store'.split(' '),
 ];

@@ -3,7 +3,6 @@ import { overlayProtocol, type LinkControl, type Overlay } from './membership/ov
 import type { NodeOptions } from '../room/protocol-options.ts';
 import type { Node } from '../node/runtime/node.ts';
 import { timeSync, type TimeSync } from './timesync/time-sync.ts';
-import type { ConsensusProtocols } from './consensus.ts';
 
 /** The protocols that every node runs, whatever the class is doing. */
 export interface NodeProtocols {
@@ -11,8 +10,6 @@ export interface NodeProtocols {
   readonly membership: Membership;
   /** Chooses the node's links in a class that is too large for a full mesh. */
   readonly overlay: Overlay;
-  /** Null until the tab has loaded the code of Raft and the store. */
-  consensus: ConsensusProtocols | null;
   readonly timeSync: TimeSync;
 }
 
@@ -22,7 +19,6 @@ export function addNodeProtocols(node: Node, links: LinkControl): NodeProtocols 
   const protocols = {
     membership: failureDetector,
     overlay: node.add(overlayProtocol(links, (id) => failureDetector.view(id)?.verdict === 'dead')),
-    consensus: null,
     timeSync: node.add(timeSync),
   };
   // In a large class, clocks are measured less often, by the factor that stretches the failure detector's timeouts.
@@ -33,5 +29,4 @@ export function addNodeProtocols(node: Node, links: LinkControl): NodeProtocols 
 /** Passes the options that the teacher has set for the room to each protocol that has any. */
 export function applyOptions(protocols: NodeProtocols, options: NodeOptions): void {
   protocols.overlay.setOptions(options);
-  protocols.consensus?.elections.setOptions(options);
 }

@@ -156,11 +156,7 @@ function idsNamedBy(change: TeacherChange): readonly NodeId[] {
       return change.groups.flat();
     case 'node':
       return [change.condition.id];
-    // For `choose` and `refound`, `by` is the node that is to start a new Raft cluster.
     case 'choose':
-      return change.choices.election ? [change.choices.election.by.id] : [];
-    case 'refound':
-      return [change.by.id];
     case 'heal':
     case 'restore':
       return [];
@@ -194,12 +190,6 @@ function applyUnchecked(before: RoomState, change: TeacherChange): EditableState
       return { ...unchanged, conditions: [...conditions, change.condition] };
     case 'choose':
       return { ...unchanged, choices: withOptions(choices, change.choices) };
-    // The node `by` starts a new Raft cluster, in place of one that has lost its majority. A later `epoch` wins.
-    case 'refound': {
-      const { epoch, by } = change;
-      const election = { algorithm: 'raft', epoch, by } as const;
-      return { ...unchanged, choices: withOptions(choices, { election }) };
-    }
     case 'restore':
       return {
         rules: change.rules,
@@ -210,13 +200,9 @@ function applyUnchecked(before: RoomState, change: TeacherChange): EditableState
   }
 }
 
-/**
- * The options after an undo. Some keep their current values: nodes never return to an older Raft cluster (`election`),
- * the board doesn't go back, and hidden words stay hidden.
- */
-const restoredOptions = ({ election, boardEdition, hidden }: ProtocolOptions, earlierOptions: ProtocolOptions) => ({
+/** The options after an undo. Some keep their current values: the board doesn't go back, and hidden words stay hidden. */
+const restoredOptions = ({ boardEdition, hidden }: ProtocolOptions, earlierOptions: ProtocolOptions) => ({
   ...earlierOptions,
-  election,
   boardEdition,
   hidden,
 });

@@ -4,12 +4,10 @@ import { MAX_NAME_LENGTH } from '../node/wire/signaling-limits.ts';
 import { nodeIdSchema } from '../node/wire/signaling-messages.ts';
 import type { Hidden } from './hidden.ts';
 import { integerInRange } from '../node/network/link-rule-schema.ts';
-import { foundingSchema } from './founding.ts';
 import {
   CHOICE_TIMES,
   MAX_ACTIVE_VIEW,
   MAX_EDITION,
-  MAX_ELECTION_SLOWNESS,
   MAX_HIDDEN,
   MAX_HIDDEN_LENGTH,
   MAX_RAFT_CODE,
@@ -43,13 +41,6 @@ const optionsSchema = v.strictObject({
   activeView: integerInRange('activeView', 1, MAX_ACTIVE_VIEW),
   inTeams: v.boolean('inTeams must be true or false'),
   choiceTime: v.picklist(CHOICE_TIMES, `choiceTime must be one of ${CHOICE_TIMES.join(', ')}`),
-  election: v.nullable(
-    v.strictObject({
-      algorithm: v.literal('raft', 'algorithm must be raft'),
-      ...foundingSchema.entries,
-    }),
-  ),
-  electionSlowness: integerInRange('electionSlowness', 1, MAX_ELECTION_SLOWNESS),
   raft: v.nullable(
     v.strictObject({
       by: v.pipe(v.string('raft.by must be a name'), v.maxLength(MAX_NAME_LENGTH)),

@@ -1,5 +1,4 @@
 import type { NodeId } from '../node/vocabulary.ts';
-import type { Founding } from './founding.ts';
 import type { Hidden } from './hidden.ts';
 import type { StudentLive } from './activity/student-activity.ts';
 
@@ -10,9 +9,6 @@ import type { StudentLive } from './activity/student-activity.ts';
 
 /** With more neighbours, a partial view costs as much as a full mesh. */
 export const MAX_ACTIVE_VIEW = 20;
-
-/** The highest `electionSlowness`: slow enough for a class to say aloud what comes next. */
-export const MAX_ELECTION_SLOWNESS = 20;
 
 /** The longest code of a student's Raft, in characters. Every tab downloads it. The built-in Raft has about 8,000. */
 export const MAX_RAFT_CODE = 60_000;
@@ -41,11 +37,7 @@ export interface ProtocolOptions {
   readonly inTeams: boolean;
   /** It applies to real students, from their next choice on, if its `countdown` is `adjustable`. */
   readonly choiceTime: ChoiceTime;
-  /** The node (`by`) that was last told to start a Raft cluster and lead it. Null if the class doesn't run Raft. */
-  readonly election: ({ readonly algorithm: 'raft' } & Founding) | null;
-  /** How many times slower than usual elections are. */
-  readonly electionSlowness: number;
-  /** A student's implementation of Raft that the class runs, with its author's name. Null for the built-in one. */
+  /** A student's implementation of Raft for the live class's election, with its author's name. Null for the built-in one. */
   readonly raft: { readonly by: string; readonly code: string } | null;
   /** Students may disconnect each other's nodes for a while, within the limits of `plugs/pull-rules.ts`. */
   readonly studentsMayUnplug: boolean;
@@ -75,8 +67,6 @@ export const DEFAULT_OPTIONS: ProtocolOptions = {
   activeView: 8,
   inTeams: false,
   choiceTime: 'usual',
-  election: null,
-  electionSlowness: 1,
   raft: null,
   studentsMayUnplug: false,
   boardEdition: 0,
@@ -88,7 +78,7 @@ export type MeshSizeOptions = Pick<ProtocolOptions, 'fullMeshUpTo'>;
 export const isFullMesh = (nodeCount: number, { fullMeshUpTo }: MeshSizeOptions): boolean => nodeCount <= fullMeshUpTo;
 
 /** With a greater slowdown, a large class would wait too long for a new leader. */
-export const MAX_SLOWDOWN = 3;
+const MAX_SLOWDOWN = 3;
 
 /**
  * How many times slower than usual a class does its periodic work: pings, heartbeats and reports. All nodes of a

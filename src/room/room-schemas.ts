@@ -12,7 +12,6 @@ import {
   sharedCodeSchema,
 } from './activity/activity-schema.ts';
 import type { Attachments, Lesson, LessonChange } from './lesson.ts';
-import { foundingSchema } from './founding.ts';
 import type { FaultNamed } from '../node/network/fault.ts';
 import { MAX_RULES } from '../node/network/link-rule.ts';
 import { linkRuleSchema, versionedRulesSchema } from '../node/network/link-rule-schema.ts';
@@ -152,11 +151,6 @@ export const roomChangeSchema = v.variant('do', [
   /** Sets the options that `choices` names. */
   v.object({ do: v.literal('choose'), choices: someOptionsSchema }),
   lessonWriteSchema,
-  /** Gives up a Raft cluster that has lost its majority: the node `by` starts another with the data it has. */
-  v.object({
-    do: v.literal('refound'),
-    ...foundingSchema.entries,
-  }),
   /** Undoes a change by bringing back the earlier values. It's refused unless `editedIn` is still that change's. */
   v.object({
     do: v.literal('restore'),

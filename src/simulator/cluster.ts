@@ -18,9 +18,15 @@ export interface ClusterOptions<Protocols> {
   readonly seed: string | number;
   /**
    * Adds the protocols to a node whenever it starts or restarts. The result becomes its machine's `protocols`. Through
-   * `links`, a node can choose its neighbours.
+   * `links`, a node can choose its neighbours. `ids` are those of all nodes.
    */
-  readonly protocols: (node: Node, incarnation: Incarnation, index: number, links: LinkControl) => Protocols;
+  readonly protocols: (
+    node: Node,
+    incarnation: Incarnation,
+    index: number,
+    links: LinkControl,
+    ids: readonly NodeId[],
+  ) => Protocols;
   /** How long each message takes. */
   readonly delay?: Delay;
   /** Called for each message that leaves. It may override when the message arrives, or lose it. */
@@ -93,7 +99,14 @@ export class Cluster<Protocols> {
     const id =
       this.#options.ids?.[index] ?? makeNodeId(Uint8Array.from({ length: NODE_ID_BYTES }, () => random.below(256)));
     const machine: Machine<Protocols> = new Machine<Protocols>(this.#network.transport(id), this.time, random, {
-      protocols: (node, incarnation) => protocols(node, incarnation, index, this.#wantedLinks.linkControlFor(id)),
+      protocols: (node, incarnation) =>
+        protocols(
+          node,
+          incarnation,
+          index,
+          this.#wantedLinks.linkControlFor(id),
+          this.members.map((member) => member.id),
+        ),
       maxWriteMs,
       trace,
       onLinkDown: (neighbour) => this.#wantedLinks.onLinkDown(id, neighbour),

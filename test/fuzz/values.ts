@@ -81,7 +81,6 @@ function anyChange(knowledge: Knowledge): object {
     () => ({ do: 'heal' }),
     () => ({ do: 'node', condition: { id: pick(random, ids), slowMs: random.below(100) } }),
     () => ({ do: 'choose', choices: { studentsMayUnplug: true, activeView: 1 + random.below(4) } }),
-    () => ({ do: 'refound', epoch: 1, by: { id: pick(random, ids), incarnation: 1 } }),
     () => ({
       do: 'restore',
       editedIn: random.below(4),

@@ -63,7 +63,7 @@
     snapshot={teacher}
     actions={teacherActions}
     classSnapshot={{
-      classMoment: classMomentOf(teacher, past),
+      classMoment: classMomentOf(teacher),
       traceIndex: past,
       version: past.changeCount,
       queues: [],

@@ -7,18 +7,14 @@ import type { NodeCondition } from '#src/node/network/node-condition.ts';
 import { DEFAULT_OPTIONS } from '#src/room/protocol-options.ts';
 import { INITIAL_ROOM_STATE } from '#src/room/room-state.ts';
 import type { Verdict } from '#src/protocols/membership/peer.ts';
-import type { RaftRole } from '#src/protocols/raft/roles.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
-import type { AnnotationDetail } from '#src/node/trace/state-annotations.ts';
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
-import { eventsOf, split } from '../support/simulated/clusters.ts';
-import { leaderOf, put, startPut, storeCluster } from '../support/simulated/store-cluster.ts';
 import { LESSON_BEGAN_AT, type LessonTrace, splitLesson } from '../support/traces/lesson-trace.ts';
 import { ROUNDS } from './activity-fixtures.ts';
 import { mesh, node, PLAIN_TEACHERS, snapshot } from './teacher-fixtures.ts';
 
-/** Rooms whose teacher has changed the room's state, and rooms that elect leaders. */
+/** Rooms whose teacher has changed the room's state. */
 
 /** The moment that the pictures show. */
 const NOW = LESSON_BEGAN_AT;
@@ -158,27 +154,6 @@ const beliefs = believing(bereft(9), (by, of) => {
   return of === newt && [lynx, mole].includes(by) ? 'suspect' : undefined;
 });
 
-let recorded = 0;
-function annotation(node: NodeId, protocol: string, kind: string, detail: AnnotationDetail): TraceEvent {
-  recorded += 1;
-  const stamp = { node, incarnation: 9, sequence: recorded, lamport: recorded, vector: {} };
-  const at = NOW - 1_000;
-  return { ...stamp, at, wallClockMs: at, monotonic: at, type: 'annotation', protocol, kind, detail };
-}
-
-/** What nodes report about their leader. The leader comes first, unless there is none. */
-const ledBy = (leader: NodeId | null, followers: readonly NodeId[], term: number, role: RaftRole = 'follower') =>
-  [...(leader === null ? [] : [leader]), ...followers].map((each) =>
-    annotation(each, 'election', 'role', {
-      configuration: `1.${heron}.1`,
-      diskIncarnation: 1,
-      algorithm: 'raft',
-      leader,
-      term,
-      role: each === leader ? 'leader' : role,
-    }),
-  );
-
 /** Another class's events, as if they had happened to these nodes and ended a moment ago. */
 function eventsAsNodes({ events, nodes }: LessonTrace, ids: readonly NodeId[]): TraceEvent[] {
   let text = JSON.stringify(events);
@@ -188,27 +163,7 @@ function eventsAsNodes({ events, nodes }: LessonTrace, ids: readonly NodeId[]): 
   return lived.map((event) => ({ ...event, at: event.at + laterMs }));
 }
 
-/** The store's Raft, whose leader is cut off with one other and accepts another write before it notices. Heron is that leader. */
-function splitStore(): TraceEvent[] {
-  const cluster = storeCluster({ nodes: eight.length });
-  const write = (count: number) => {
-    for (let i = 0; i < count; i++) put(cluster, leaderOf(cluster)!, `k${i % 5}`, i);
-  };
-  write(9);
-  const leader = leaderOf(cluster)!;
-  split(cluster, [leader, (leader + 1) % eight.length]);
-  startPut(cluster, leader, 'k', 0);
-  cluster.time.runFor(2_500);
-  write(5);
-  const ids = cluster.members.map(({ id }) => id);
-  const nodes = [...ids.slice(leader), ...ids.slice(0, leader)];
-  return eventsAsNodes({ events: eventsOf(cluster), nodes }, idsOf(eight));
-}
-
-const four = [heron, ibex, tern, otter];
-
-/** Each room, with its nodes' events if it needs more than a split lesson. */
-const ROOMS: readonly (readonly [string, TeacherSnapshot, (() => TraceEvent[])?])[] = [
+const ROOMS: readonly (readonly [string, TeacherSnapshot])[] = [
   ['played', snapshot(6, { rounds: ROUNDS })],
   ['partitioned', partitioned],
   ['every-rule', everyRule],
@@ -217,38 +172,18 @@ const ROOMS: readonly (readonly [string, TeacherSnapshot, (() => TraceEvent[])?]
   ['sixty-split', acrossTheWall(sixtySplit, ids60.slice(0, 35))],
   ['partial', partial()],
   ['beliefs', beliefs],
-  [
-    'two-leaders',
-    { ...partitioned },
-    () => [...ledBy(otter, five.slice(1), 3), ...ledBy(heron, [ibex], 4), ...ledBy(null, [tern], 4, 'candidate')],
-  ],
-  ['same-term', { ...partitioned }, () => [...ledBy(otter, five.slice(1), 4), ...ledBy(heron, [ibex, tern], 4)]],
-  [
-    'failed-raft',
-    snapshot(6),
-    () => four.map((id) => annotation(id, 'election', 'gave up', { problem: 'Line 2: missing is not defined' })),
-  ],
-  ['store', snapshot(8), splitStore],
-  // Yesterday's room: its group has gone home.
-  ['deserted', snapshot(4), () => ledBy(null, [newt, ...four], 0, 'learner')],
-  ['leader-of-many', snapshot(24), () => ledBy(heron, ids24.slice(1), 2)],
 ];
 
-export const TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([
-  ...PLAIN_TEACHERS,
-  ...ROOMS.map(([name, room]) => [name, room] as const),
-]);
+export const TEACHERS: ReadonlyMap<string, TeacherSnapshot> = new Map([...PLAIN_TEACHERS, ...ROOMS]);
 
 /** The trace of a class so far. A split class of eight has a whole lesson behind it. */
 export function pastOf(given: TeacherSnapshot): TraceIndex {
-  const told = ROOMS.find(([, room]) => room === given)?.[2];
   const isSplit = given.nodes.length === eight.length && given.roomState.version > 0;
   const past = new TraceIndex();
-  for (const event of told?.() ?? []) past.add(event);
   if (isSplit) for (const event of eventsAsNodes(splitLesson(), [...five, ...three])) past.add(event);
   return past;
 }
 
-export function classMomentOf(given: TeacherSnapshot, past: TraceIndex): ClassMoment {
-  return liveMoment(given, given.roomState, past, NOW);
+export function classMomentOf(given: TeacherSnapshot): ClassMoment {
+  return liveMoment(given, given.roomState, NOW);
 }

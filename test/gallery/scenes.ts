@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { labels as commitLabels } from '#src/course/labs/all-or-nothing/pictures.ts';
-import { BOARD, PUZZLE, ROOM, START, startingWith, STUDENT, TEACHER, WATCH } from '../support/tabs/controls.ts';
+import { BOARD, PUZZLE, ROOM, START, startingWith, STUDENT, TEACHER } from '../support/tabs/controls.ts';
 import { part, words } from '../support/tabs/parts.ts';
 import { faces } from '../support/tabs/press.ts';
 
@@ -97,7 +97,7 @@ const select =
   };
 
 const NETWORK: readonly Scene[] = [
-  ...acted('teacher', ['partitioned', 'beliefs', 'sixty-split', 'store', 'same-term'], 'node', select('Heron')),
+  ...acted('teacher', ['partitioned', 'beliefs', 'sixty-split'], 'node', select('Heron')),
   ...acted('teacher', ['partitioned'], 'link', select('Heron', 'Tern')),
   ...acted('teacher', ['six'], 'sides', select('Heron', 'Ibex', 'Otter')),
   ...acted('teacher', ['every-rule'], 'refused', async (page) => {
@@ -105,10 +105,6 @@ const NETWORK: readonly Scene[] = [
     await page.getByLabel(TEACHER.loss, { exact: true }).fill('20');
     await page.getByLabel(TEACHER.loss, { exact: true }).press('Tab');
     await untilRefused(page);
-  }),
-  ...acted('teacher', ['deserted'], 'founding', async (page) => {
-    await select('Heron')(page);
-    await press(WATCH.foundGroup)(page);
   }),
   ...acted('teacher', ['partitioned'], 'presets', key('r')),
 ];

@@ -77,7 +77,6 @@ const self = (
   state,
   plugged: state !== 'unplugged',
   pausedForMs: state === 'paused' ? 2_600 : null,
-  declaredDead: false,
   ...change,
 });
 
@@ -160,7 +159,6 @@ const gone: Partial<PeerView> = {
 };
 
 export const STUDENTS: ReadonlyMap<string, StudentSnapshot> = new Map([
-  ['declared-dead', snapshot({ self: self('joined', { declaredDead: true }) })],
   ['joined', snapshot()],
   ['alone', snapshot({ peers: [] })],
   ['joining', snapshot({ self: self('joining'), peers: ladder.slice(0, 3) })],

@@ -49,9 +49,9 @@ export const SUBJECT_PIECES: readonly Piece[] = [
   ]),
   piece('raft', 'the election, the store and the lock', [
     'quick/src/protocols/raft/',
+    'quick/src/protocols/store/',
     'long/simulation/raft.',
     'long/browser/protocols.',
-    'long/browser/new-configuration.',
     'long/browser/student-raft.',
   ]),
   piece('scenarios', 'every protocol, in 200 faulty runs of the simulator', ['slow/simulation/scenarios.']),

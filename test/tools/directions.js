@@ -22,7 +22,7 @@ const LESSON_LAYERS = [['lab-kit'], ['plan'], ['lead'], ['observer']];
 
 const WORKSHOP_LAYERS = [['student-code'], ['projects']];
 
-/** They only meet in `node-protocols.ts` and `consensus.ts`. The store is built on Raft, and the board on gossip. */
+/** They only meet in `node-protocols.ts`. The store is built on Raft, and the board on gossip. */
 const PROTOCOLS = ['membership', '(gossip|board)', 'timesync', '(raft|store)'];
 
 const CLIENT_LAYERS = [['platform'], ['sandbox'], ['session'], ['views', 'demo'], ['pages']];

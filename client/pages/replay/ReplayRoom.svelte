@@ -34,12 +34,6 @@
       super.selectEvent(event);
       if (event) seek(event.at);
     }
-
-    /** Shows the evidence of a broken rule in the space-time diagram, and seeks to its last event. */
-    override showInDiagram(events: readonly TraceEvent[]): void {
-      super.showInDiagram(events);
-      seek(events.at(-1)?.at ?? frame.position);
-    }
   }
   const pageState = new ReplayPageState();
   const { activity } = $derived(frame);

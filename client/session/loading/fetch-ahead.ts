@@ -14,7 +14,7 @@ export interface PlanNeeds extends Upcoming {
   /** For a team lab, or for a class lab. */
   readonly usesBoard: boolean;
   readonly hasBoardLab: boolean;
-  readonly usesElections: boolean;
+  readonly usesTree: boolean;
   /** Whether a lab has its nodes run the simulator. */
   readonly usesSimulator: boolean;
   /** The merge engines that the labs' boards run. */
@@ -85,7 +85,7 @@ function needsOf(upcoming: Upcoming, allLabs: readonly Lab[]): PlanNeeds {
     ...upcoming,
     usesBoard: hasBoardLab || labs.length < allLabs.length,
     hasBoardLab,
-    usesElections: labs.some(({ uses }) => uses?.tree),
+    usesTree: labs.some(({ uses }) => uses?.tree),
     usesSimulator: labs.some(({ uses }) => uses?.simulator),
     engines: [...new Set(labs.flatMap(({ uses }) => uses?.board?.extraMergeEngines ?? []))],
   };

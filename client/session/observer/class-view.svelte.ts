@@ -32,7 +32,7 @@ export function classSnapshotOf<State extends StudentRoomState>(
 ): ClassSnapshot {
   const { traceIndex } = observer.collector;
   return {
-    classMoment: liveMoment(observed, observer.roomState, traceIndex, trueTime()),
+    classMoment: liveMoment(observed, observer.roomState, trueTime()),
     traceIndex,
     version: traceIndex.changeCount,
     queues: observer.queues(),

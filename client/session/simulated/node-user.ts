@@ -21,7 +21,7 @@ export abstract class NodeUser {
   screen(): StudentScreen | null {
     // `choices` are the options that the teacher has set, `activity` is the open lab or question, and `board` is the
     // document that the class shares.
-    const { roomConnection, lifecycle, choices, activity, board, loadedConsensus } = this.node;
+    const { roomConnection, lifecycle, choices, activity, board } = this.node;
     if (roomConnection.phase.status !== 'inside' || lifecycle.state !== 'up') return null;
     const { live } = this.node;
     const { roomState, mesh } = roomConnection;
@@ -53,7 +53,7 @@ export abstract class NodeUser {
       isAnyPlugOut: roomState.pulls.length > 0,
       // Each student reads the screen several times a second, so this costly field is a getter.
       get leader() {
-        return (choices.live ? live?.leader : loadedConsensus?.elections.state().leader) ?? null;
+        return (choices.live && live?.leader) ?? null;
       },
     };
   }

@@ -51,14 +51,10 @@ export function fetchNodeAhead(studentNode: StudentNode, views = NO_VIEW_DOWNLOA
   ahead.update();
 }
 
-function protocolDownloadsFor({ usesBoard, usesElections }: PlanNeeds): Download[] {
+function protocolDownloadsFor({ usesBoard, usesTree }: PlanNeeds): Download[] {
   return [
     () => import('./tab-activity.ts'),
     ...onlyIf(usesBoard, () => import('./board/tab-board.ts')),
-    ...onlyIf(
-      usesElections,
-      () => import('#src/protocols/consensus.ts'),
-      () => import('#src/room/identity/macs.ts'),
-    ),
+    ...onlyIf(usesTree, () => import('./tab-stores.ts')),
   ];
 }

@@ -1,39 +1,35 @@
 import type { NodeOptions } from '#src/room/protocol-options.ts';
 import type { NodeProtocols } from '#src/protocols/node-protocols.ts';
-import type { addConsensus } from '#src/protocols/consensus.ts';
 import type { Node } from '#src/node/runtime/node.ts';
-import type { ReconfigurableRaft } from '#src/protocols/raft/reconfigurable-raft.ts';
 import type { BoardTab, TabBoard } from './board/tab-board.ts';
 import { DOWNLOAD_RETRY_MS, retryDownload } from '../loading/retry-download.ts';
 import type { TabLive } from './live/tab-live.ts';
 import type { NodeLifecycle } from './node-lifecycle.ts';
 import type { ActivityTab, TabActivity } from './tab-activity.ts';
 import type { TabBroadcasts } from './tab-broadcasts.ts';
-import { RaftSwitch } from './student-raft.ts';
+import type { TabStores } from './tab-stores.ts';
 import { votedOf } from '#src/room/lesson.ts';
 
 /** The parts of `StudentNode` that these protocols need. Its `changed` asks for a redraw, at once with 'now'. */
 interface ProtocolTab extends ActivityTab, Pick<BoardTab, 'choices' | 'activity'> {
-  readonly lifecycle: Pick<NodeLifecycle<NodeProtocols>, 'node' | 'protocols'>;
+  readonly lifecycle: Pick<NodeLifecycle<NodeProtocols>, 'node'>;
 }
 
 /**
  * The protocols that a tab only downloads when they're needed, to keep its first download small: the document that the
- * class shares (`board`), Raft and its store (`elections`), the open lab or question (`activity`), and the live class
+ * class shares (`board`), the store of a lab's round (`stores`), the open lab or question (`activity`), and the live class
  * (`live`). `choices` are the options that the teacher has set for the room.
  */
 export class OptionalProtocols {
   readonly broadcasts: LazyProtocol<TabBroadcasts>;
   readonly board: LazyProtocol<TabBoard>;
-  readonly elections: LazyProtocol<typeof addConsensus>;
+  readonly stores: LazyProtocol<TabStores>;
   readonly activity: LazyProtocol<TabActivity>;
   readonly live: LazyProtocol<TabLive>;
   #tab: ProtocolTab;
-  #storeRaft: RaftSwitch | null = null;
 
   constructor(tab: ProtocolTab) {
     this.#tab = tab;
-    const changed = () => tab.changed();
     this.broadcasts = new LazyProtocol(
       tab,
       async () => {
@@ -51,23 +47,10 @@ export class OptionalProtocols {
       },
       (board, node) => board.addTo(node),
     );
-    this.elections = new LazyProtocol(
+    this.stores = new LazyProtocol(
       tab,
-      async () => {
-        const { identityHolder } = tab.roomConnection;
-        const [consensus] = await Promise.all([import('#src/protocols/consensus.ts'), identityHolder.loadMacs()]);
-        return consensus.addConsensus;
-      },
-      (addToNode, node, protocols) => {
-        const { elections, fencing } = (protocols.consensus = addToNode(node, protocols));
-        elections.maySuspend = tab.device.mayBeSuspended;
-        // Raft was loaded after the room's options had arrived, so it has to catch up.
-        tab.lifecycle.node?.dispatch(() => elections.setOptions(tab.choices));
-        for (const protocol of [elections, fencing]) protocol.onChange(changed);
-        this.#storeRaft?.stop();
-        this.#storeRaft = this.#raftSwitchOf(elections, node);
-        this.#storeRaft.choose(tab.choices.raft?.code ?? null);
-      },
+      async () => new (await import('./tab-stores.ts')).TabStores(tab),
+      (stores, node) => stores.addTo(node),
     );
     this.activity = new LazyProtocol(
       tab,
@@ -94,22 +77,21 @@ export class OptionalProtocols {
   }
 
   /** A new incarnation starts with everything that has been loaded. */
-  addTo(node: Node, protocols: NodeProtocols): void {
-    this.broadcasts.addTo(node, protocols);
-    const { board, elections, activity, live } = this;
-    for (const protocol of [board, elections, activity, live]) protocol.addTo(node, protocols);
+  addTo(node: Node): void {
+    const { broadcasts, board, stores, activity, live } = this;
+    for (const protocol of [broadcasts, board, stores, activity, live]) protocol.addTo(node);
   }
 
   /** Loads a protocol that neighbours are using, or that the node's disk has data of. */
   loadMissing(protocol: string): void {
     if (protocol === 'broadcast') this.broadcasts.loadInBackground();
     if (protocol === 'board') this.board.loadInBackground();
-    if (protocol === 'election') this.elections.loadInBackground();
+    if (protocol === 'raft') this.stores.loadInBackground();
   }
 
   /** Loads the protocols that the room's options need, and applies the options to those that are running. */
   applyOptions(choices: NodeOptions): void {
-    const { election, raft, live } = choices;
+    const { live } = choices;
     const voted = votedOf(this.#tab.roomConnection.roomState.lesson);
     if (live) this.live.loadInBackground();
     this.live.loaded?.applyOptions();
@@ -122,25 +104,9 @@ export class OptionalProtocols {
     this.board.loaded?.applyOptions();
     if (voted) this.activity.loadInBackground();
     this.activity.loaded?.apply();
+    this.stores.loaded?.closeEndedRound();
     // The board is updated again, because opening or closing a lab changes the merge engines that it must run.
     this.board.loaded?.applyOptions();
-    // In the live class, a student's Raft is meant for the grid's election, and not for the store.
-    if (election !== null || (raft !== null && !live)) this.elections.loadInBackground();
-    if (this.#storeRaft?.node === this.#tab.lifecycle.node) this.#storeRaft.choose(raft?.code ?? null);
-  }
-
-  #raftSwitchOf(elections: ReconfigurableRaft, node: Node): RaftSwitch {
-    return new RaftSwitch(node, this.#tab.device, {
-      useStudentRaft: (raft) => elections.useRaft(raft),
-      useOwnRaft: () => {
-        elections.useRaft();
-        // A student's faulty Raft may have left the members unable to elect anybody. The remedy is the same as after
-        // the teacher has removed a hostile node: if there's no leader, one node starts a new Raft configuration.
-        const others = this.#tab.roomConnection.mesh.members().filter(({ role }) => role === 'node');
-        elections.afterRemoval(others.map(({ id }) => id));
-      },
-      onFailed: (problem) => elections.abandonStudentRaft(problem),
-    });
   }
 }
 
@@ -151,7 +117,7 @@ class LazyProtocol<Loaded> {
   /** Only downloads the code. Callers use `fetch`. */
   readonly load: () => Promise<Loaded>;
   /** Adds the protocol to a node, which may already be running. */
-  readonly add: (loaded: Loaded, node: Node, protocols: NodeProtocols) => void;
+  readonly add: (loaded: Loaded, node: Node) => void;
   readonly #tab: ProtocolTab;
   #fetching: Promise<Loaded> | null = null;
   #isRetrying = false;
@@ -174,15 +140,15 @@ class LazyProtocol<Loaded> {
     void retryDownload(this.#tab.roomConnection.timers, DOWNLOAD_RETRY_MS, () => this.fetch());
   }
 
-  addTo(node: Node, protocols: NodeProtocols): void {
-    if (this.loaded) this.add(this.loaded, node, protocols);
+  addTo(node: Node): void {
+    if (this.loaded) this.add(this.loaded, node);
   }
 
   async #fetch(): Promise<Loaded> {
     try {
       this.loaded = await this.load();
-      const { node, protocols } = this.#tab.lifecycle;
-      if (node && protocols) this.addTo(node, protocols);
+      const { node } = this.#tab.lifecycle;
+      if (node) this.addTo(node);
       return this.loaded;
     } catch (error) {
       this.#fetching = null;

@@ -3,7 +3,7 @@ import { isFullMesh, type NodeOptions } from '#src/room/protocol-options.ts';
 import { RuledTransport } from '#src/node/network/ruled-transport.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import type { Node } from '#src/node/runtime/node.ts';
-import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
+import type { RoundStores } from '#src/protocols/store/round-stores.ts';
 import type { MemberState } from '#src/protocols/membership/messages.ts';
 import type { MemberView } from '#src/protocols/membership/peer.ts';
 import type { Board } from '#src/protocols/board/board.ts';
@@ -84,11 +84,7 @@ export class StudentNode {
       onAdmitted: () => this.#onAdmitted(),
       onRoomState: (roomState) => this.applyRoomState(roomState),
       onMemberDisconnected: (id) => this.#dispatch(({ membership }) => membership.serverSawDisconnect(id)),
-      onRemoved: () => {
-        this.broadcasts?.banRemoved();
-        // If the class has no leader after the teacher has removed a node, Raft starts a new configuration.
-        this.#dispatch(({ consensus }) => consensus?.elections.afterRemoval(this.#otherNodes().map(({ id }) => id)));
-      },
+      onRemoved: () => this.broadcasts?.banRemoved(),
       onLeaving: () => this.#dispatch(({ membership }) => membership.leave()),
       onSuperseded: () => this.lifecycle.stop(),
       carryOutOrder: (order) => this.teacherOrders.carryOut(order),
@@ -231,14 +227,14 @@ export class StudentNode {
     return node.step(() => calls[name]!(...args));
   }
 
-  /** Null until this tab takes part in an election. */
-  get loadedConsensus(): ConsensusProtocols | null {
-    return this.lifecycle.protocols?.consensus ?? null;
+  /** Null until a lab has needed the store, and while the node is down. */
+  get stores(): RoundStores | null {
+    return this.#optionalProtocols.stores.loaded?.current ?? null;
   }
 
-  async consensus(): Promise<ConsensusProtocols> {
-    await this.#optionalProtocols.elections.fetch();
-    return this.#requireRunning().protocols.consensus!;
+  /** Rejects if the download fails. */
+  async fetchStores(): Promise<void> {
+    await this.#optionalProtocols.stores.fetch();
   }
 
   pause(ms: Milliseconds): void {
@@ -344,7 +340,7 @@ export class StudentNode {
 
   #addProtocols(node: Node): NodeProtocols {
     const protocols = addNodeProtocols(node, this.roomConnection.mesh);
-    this.#optionalProtocols.addTo(node, protocols);
+    this.#optionalProtocols.addTo(node);
     applyOptions(protocols, this.choices);
     protocols.membership.onVerdict(() => this.#redrawAndReport());
     protocols.membership.onAccused = (state) => {

@@ -11,8 +11,7 @@ import type { PlayerView } from '#src/lesson/lab-kit/players.ts';
 import { rightAnswersOf } from '#src/lesson/lab-kit/question.ts';
 import { assignmentOf, RoundState } from '#src/lesson/lab-kit/round.ts';
 import type { Board } from '#src/protocols/board/board.ts';
-import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
-import type { KvOutcome } from '#src/protocols/store/commands.ts';
+import type { RoundStores } from '#src/protocols/store/round-stores.ts';
 import { NO_RESULT, nameOfVoted } from '#src/room/activity/activity.ts';
 import type {
   StudentTeamLab,
@@ -58,11 +57,12 @@ export interface ActivityTab {
   /** Null between a crash and the restart, and once the tab has left. */
   readonly node: Node | null;
   readonly nameOf: (id: NodeId) => string;
-  readonly loadedConsensus: ConsensusProtocols | null;
+  /** What a lab that uses the tree runs on. Null until it has loaded. */
+  readonly stores: RoundStores | null;
   /** The document that the class shares. Null until it has loaded. */
   readonly board: Board | null;
   readonly device: Device;
-  consensus(): Promise<ConsensusProtocols>;
+  fetchStores(): Promise<void>;
   openBoard(): Promise<Board>;
   /** Asks for a redraw. With `now`, it isn't throttled. */
   changed(what?: 'now'): void;
@@ -432,11 +432,10 @@ export class TabActivity {
     };
   }
 
-  /** Loads the replicated store, a ZooKeeper-like tree. Reading its root starts an election if there's no leader. */
-  async #fetchTree(): Promise<void> {
-    const consensus = await this.#tab.consensus().catch(() => null);
-    await consensus?.call<KvOutcome>((onEnd) => consensus.kv.tree.look('/', onEnd));
-    if (consensus !== null) this.#runLab();
+  /** Retries, because the node's group may need it for a majority. */
+  async #fetchStores(): Promise<void> {
+    await retryDownload(this.#tab.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, () => this.#tab.fetchStores());
+    this.#runLab();
   }
 
   async #fetchBoard(): Promise<void> {
@@ -450,7 +449,7 @@ export class TabActivity {
 
   /** What the lab uses besides messages (the tree, the board or the simulator), as far as it has loaded. */
   #servicesFor({ uses = {} }: TeamLab, node: Node): NodeServices {
-    const tree = uses.tree && this.#tab.loadedConsensus?.kv.retryingTree;
+    const stores = uses.tree && this.#tab.stores;
     const board = uses.board && this.#tab.board;
     const simulatorModule = uses.simulator && this.#simulator;
     const simulator: NodeServices['simulator'] = (model, run, onEnd) => {
@@ -464,7 +463,7 @@ export class TabActivity {
         },
       );
     };
-    return { ...(tree && { tree }), ...(board && { board }), ...(simulatorModule && { simulator }) };
+    return { ...(stores && { stores }), ...(board && { board }), ...(simulatorModule && { simulator }) };
   }
 
   get #protocol(): LabNode | undefined {
@@ -500,8 +499,8 @@ export class TabActivity {
     }
     if (activity.groups.length > 0) this.#roundState ??= new RoundState(lab, activity);
     if (this.#ownPlayers === null && this.#codeFor(lab.name) !== null) return void this.#fetchOwnPlayers();
-    const { tree, board, simulator } = this.#servicesFor(lab, node);
-    if (lab.uses?.tree && !tree) return void this.#fetchTree();
+    const { stores, board, simulator } = this.#servicesFor(lab, node);
+    if (lab.uses?.tree && !stores) return void this.#fetchStores();
     if (lab.uses?.board && !board) return void this.#fetchBoard();
     if (lab.uses?.simulator && !simulator) return void this.#fetchSimulator();
     // This node's part in the round, such as its group.

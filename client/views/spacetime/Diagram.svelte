@@ -20,18 +20,7 @@
     /** A screen reader reads this out whenever it changes. */
     announcement: string;
   }
-  const {
-    view,
-    traceIndex,
-    nodes,
-    nameOf,
-    now,
-    selected,
-    secondSelected,
-    selectedNode,
-    announcement,
-    onselectnode,
-  }: Props = $props();
+  const { view, traceIndex, nodes, nameOf, now, selected, selectedNode, announcement, onselectnode }: Props = $props();
   const wordsHiddenByTeacher = getHidden();
 
   let pictureElement = $state<HTMLElement>();
@@ -40,12 +29,8 @@
   const rowsBottomPx = $derived(view.y(nodes.length - 0.5));
   /** The teacher's actions, such as a partition, are labelled below the rows. */
   const { teacherActions } = $derived(view.picture);
-  const rings = $derived(
-    [selected, secondSelected].flatMap((event) => {
-      const row = nodes.findIndex(({ id }) => id === event?.node);
-      return row === -1 ? [] : { x: view.x(event!.at), y: view.y(row) };
-    }),
-  );
+  const selectedRow = $derived(nodes.findIndex(({ id }) => id === selected?.node));
+  const rings = $derived(selected && selectedRow !== -1 ? [{ x: view.x(selected.at), y: view.y(selectedRow) }] : []);
   const strokes = $derived(
     strokesOf(view.picture, { x: (at) => view.x(view.from + at), y: (row) => view.y(row) }, rings),
   );

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { DEFAULT_OPTIONS, isFullMesh } from '#src/room/protocol-options.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
   import type { LinkQueue } from '#src/lesson/observer/observed.ts';
   import Button from '../../ui/Button.svelte';
@@ -27,8 +26,8 @@
   const wordsHiddenByTeacher = getHidden();
   let showsAll = $state(false);
   const diagramProps = $derived({ ...rest, nodes: subset === null || showsAll ? nodes : subset.nodes });
-  /** `traceVersion` is 0 while the trace is empty. `secondSelected` is an event to compare with the selected one. */
-  const { traceIndex, traceVersion, now, selected, secondSelected = null } = $derived(rest);
+  /** `traceVersion` is 0 while the trace is empty. */
+  const { traceIndex, traceVersion, now, selected } = $derived(rest);
   const view = new SpaceTimeView(() => diagramProps);
 
   const TABS = [
@@ -46,15 +45,10 @@
   const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? formerNameOf?.(id) ?? id;
 
   const hasWidth = $derived(view.width > 0);
-  let panel = $state<HTMLElement>();
-  // Scrolls the diagram to events that were selected elsewhere on the page.
+  // Scrolls the diagram to an event that was selected elsewhere on the page.
   $effect(() => {
-    const events = [selected, secondSelected].filter((event) => event !== null);
-    if (hasWidth && events.length > 0) untrack(() => view.bringIntoView(events));
-    if (secondSelected === null) return;
-    tab = 'time';
-    // On a phone, the diagram is further down.
-    panel?.scrollIntoView({ block: 'nearest' });
+    const event = selected;
+    if (hasWidth && event !== null) untrack(() => view.bringIntoView(event));
   });
 
   const caption = $derived.by(() => {
@@ -64,14 +58,7 @@
       if (arrows.some(({ fate }) => fate === 'lost')) return 'A message that ends in a cross was lost.';
       return arrows.some(({ carries }) => carries.tone) ? 'Edits are blue, and the election is pink.' : '';
     }
-    if (secondSelected === null) return 'Bold: what could have caused it. Faint: what it knew nothing of.';
-    const order = traceIndex.causality.order(selected, secondSelected);
-    const [a, b] = [selected, secondSelected].map((event) => eventName(event, nameOf));
-    // In a large class, vector clocks only name direct causes, so a missing event can hide an order.
-    if (order === 'concurrent' && !isFullMesh(nodes.length, DEFAULT_OPTIONS))
-      return `${a} and ${b} seem concurrent. In a class this large, the page may have missed a message between them.`;
-    if (order === 'concurrent') return `${a} and ${b} are concurrent: neither could know of the other.`;
-    return order === 'before' ? `${a} happened before ${b}.` : `${b} happened before ${a}.`;
+    return 'Bold: what could have caused it. Faint: what it knew nothing of.';
   });
 </script>
 
@@ -79,7 +66,7 @@
   <Button look="plain" aria-label={label} title="{label} ({shortcutKey})" onclick={act}>{symbol}</Button>
 {/snippet}
 
-<section class="spacetime" aria-label="Space and time" bind:this={panel}>
+<section class="spacetime" aria-label="Space and time">
   <header class="flex-row wrap">
     <Choice label="What has happened" options={TABS} chosen={tab} onchoose={showTab} />
     {#if tab !== 'traffic' && traceVersion > 0}

@@ -19,8 +19,6 @@ export interface DiagramInput {
   /** The current time or, in a replay, the moment that's shown. */
   readonly now: Milliseconds;
   readonly selected: TraceEvent | null;
-  /** A second selected event, to see whether one of the two could have caused the other. */
-  readonly secondSelected?: TraceEvent | null;
 }
 
 export interface TracePicture extends TimePicture {
@@ -36,7 +34,7 @@ const BACKGROUND_PROTOCOLS: ReadonlySet<string> = new Set(['membership', 'overla
 /** `SpaceTime.svelte` explains these colours. */
 const PROTOCOL_TONES: ReadonlyMap<string, Tone> = new Map([
   ['board', 'blue'],
-  ['election', 'pink'],
+  ['raft', 'pink'],
   ['grid-raft', 'pink'],
 ]);
 

@@ -146,14 +146,10 @@ export class SpaceTimeView implements TimeAxis {
     this.zoomOutByFactor(ZOOM_FACTOR ** -steps);
   }
 
-  /** Scrolls, and zooms out if necessary, until all these events are in the picture. It stops following the present. */
-  bringIntoView(events: readonly TraceEvent[]): void {
-    const times = events.map(({ at }) => at);
-    const [first, last] = [Math.min(...times), Math.max(...times)];
-    if (first >= this.from && last <= this.to) return this.followPresent(false);
-    const msPerPx = Math.max(this.msPerPx, (last - first) / (this.width - 2 * SIDE_MARGIN_PX));
-    this.#setRightEdge((first + last + this.width * msPerPx) / 2);
-    this.#msPerPx = msPerPx;
+  /** Scrolls until this event is in the picture. It stops following the present. */
+  bringIntoView({ at }: TraceEvent): void {
+    if (at >= this.from && at <= this.to) this.followPresent(false);
+    else this.#setRightEdge(at + (this.width * this.msPerPx) / 2);
   }
 
   /**

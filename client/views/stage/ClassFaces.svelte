@@ -40,11 +40,10 @@
     return [state, conditionWords(node.condition)].filter((words) => words !== '').join(', ');
   }
 
-  /** Its role in the open lab, or else in the store's Raft if it leads that. */
-  function roleOf({ id, electionState }: MomentNode): string {
+  /** Its role in the open lab. Empty if none is open. */
+  function roleOf({ id }: MomentNode): string {
     const player = playersById.get(id);
-    if (teams.length > 0) return player?.revealedSecret ?? player?.roleTitle ?? 'watches';
-    return electionState?.role === 'leader' ? `leader in term ${electionState.term}` : '';
+    return teams.length > 0 ? (player?.revealedSecret ?? player?.roleTitle ?? 'watches') : '';
   }
 </script>
 

@@ -1,13 +1,11 @@
 <script lang="ts">
-  import { onDestroy, type Snippet, untrack } from 'svelte';
+  import type { Snippet } from 'svelte';
   import type { TeacherActivityView } from '#src/lesson/observer/activity-view.ts';
   import type { ClassSnapshot } from '../../session/observer/class-view.svelte.ts';
   import Boundary from '../../ui/Boundary.svelte';
   import SpaceTime from '../spacetime/SpaceTime.svelte';
   import { type NodesInFocus, nodesInFocus } from './class-groups.ts';
   import ClassFaces from './ClassFaces.svelte';
-  import { ElectionWatch } from './raft-checks/election-watch.ts';
-  import ElectionProblems from './raft-checks/ElectionProblems.svelte';
   import type { StageState } from './stage-state.svelte.ts';
 
   /** The main area of a page that shows the whole class, live or recorded: its faces, above its space-time diagram. */
@@ -37,16 +35,11 @@
   const { selection } = $derived(pageState);
   const teams = $derived(activity?.groups ?? []);
 
-  /** Checks the invariants of the store's Raft, also while the faces are covered. `traceIndex` never changes. */
-  const electionWatch = new ElectionWatch(untrack(() => traceIndex));
-  electionWatch.start();
-  onDestroy(() => electionWatch.stop());
-
   /** The nodes that the diagram shows. Null if it shows all. */
   const subset = $derived.by(() => {
     const inFocus = props.inFocus ?? nodesInFocus(classMoment, teams, selection.nodes);
     if (inFocus === null) return null;
-    const eventNodes = [pageState.selectedEvent, pageState.conflictingEvent].flatMap((event) => event?.node ?? []);
+    const eventNodes = pageState.selectedEvent ? [pageState.selectedEvent.node] : [];
     const ids = [...new Set([...inFocus.ids, ...eventNodes])];
     return { title: inFocus.title, nodes: ids.flatMap((id) => classMoment.nodes.find((node) => node.id === id) ?? []) };
   });
@@ -59,14 +52,6 @@
     <div class="picture">
       <div>
         {@render toolbar?.()}
-        <Boundary what="the election’s problems">
-          <ElectionProblems
-            watch={electionWatch}
-            {version}
-            {classMoment}
-            onshow={(events) => pageState.showInDiagram(events)}
-          />
-        </Boundary>
       </div>
       <Boundary what="the faces"><ClassFaces {label} {classMoment} {teams} {selection} /></Boundary>
     </div>
@@ -84,7 +69,6 @@
           now={classMoment.at}
           {queues}
           selected={pageState.selectedEvent}
-          secondSelected={pageState.conflictingEvent}
           selectedNode={selection.nodes[0] ?? null}
           onselect={(event) => pageState.selectEvent(event)}
           onselectnode={(id) => selection.selectNode(id)}

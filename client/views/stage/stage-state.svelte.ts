@@ -14,16 +14,9 @@ export interface LinkDirection {
 export class StageState {
   readonly selection = new Selection();
   selectedEvent = $state.raw<TraceEvent | null>(null);
-  /** A second event to show, because it contradicts the selected one, as two leaders of one term do. */
-  conflictingEvent = $state.raw<TraceEvent | null>(null);
 
   selectEvent(event: TraceEvent | null): void {
-    [this.selectedEvent, this.conflictingEvent] = [event, null];
-  }
-
-  /** Selects the first event in the space-time diagram, and the second as its conflicting event. */
-  showInDiagram(events: readonly TraceEvent[]): void {
-    [this.selectedEvent, this.conflictingEvent] = [events[0] ?? null, events[1] ?? null];
+    this.selectedEvent = event;
   }
 
   clear(): void {

@@ -1,7 +1,6 @@
 import { type Lock, lockProtocol } from '../../protocols/store/lock.ts';
-import { addRaftStore, type RaftStore } from '../../protocols/store/client.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
-import { raftTrial } from './raft.ts';
+import { raftTrial, type StoreNode } from './raft.ts';
 import type { TrialRun, ModelTrial } from './trial.ts';
 import { STABLE_FROM } from './world.ts';
 
@@ -10,7 +9,7 @@ import { STABLE_FROM } from './world.ts';
  * simulator, and judges it by safety and liveness. Each node keeps acquiring the lock, and writes while it has it.
  */
 
-interface LockNode extends RaftStore {
+interface LockNode extends StoreNode {
   readonly lock: Lock;
 }
 
@@ -70,9 +69,9 @@ export function lockTrial({ checksTokens }: { readonly checksTokens: boolean }):
     maxStopped: 1,
     // Raft's time to elect a leader, and then a turn with the lock for each node.
     deadlineMs: 30_000,
-    addProtocols: (node) => {
-      const raftStore = addRaftStore(node);
-      return { ...raftStore, lock: node.add(lockProtocol(raftStore.kv, raftStore.elections)) };
+    addProtocols: (node, ids) => {
+      const { store } = raft.addProtocols(node, ids);
+      return { store, lock: node.add(lockProtocol(store)) };
     },
     startNode: (run, index) => {
       raft.startNode(run as never, index);

@@ -74,10 +74,10 @@ export function runOf(assumptions: Assumptions, runSeed: number, observer: RunOb
     seed: `${random.next()}`,
     maxWriteMs: MAX_WRITE_MS,
     delay: world.delayFor(() => cluster.time.now()),
-    protocols: (node, incarnation, index) => {
+    protocols: (node, incarnation, index, _links, ids) => {
       if (world.liarIndex !== null) lieInjector.intercept(node);
       if (incarnation > 1) cluster.time.after(0, () => trial.startNode(run, index));
-      return trial.addProtocols(node);
+      return trial.addProtocols(node, ids);
     },
     trace: (event) => {
       observer.event?.(event);

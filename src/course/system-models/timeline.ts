@@ -71,7 +71,11 @@ const readLockBelief: BeliefReader = (kind, { token }) => {
 const BELIEF_READERS: { readonly [algorithm in Algorithm]: BeliefReader } = {
   'Naive election': readLeaderBelief,
   'Bully election': readLeaderBelief,
-  Raft: (kind, ...reported) => (kind === 'role' ? readLeaderBelief(kind, ...reported) : null),
+  Raft: (kind, ...reported) => {
+    if (kind === 'abstains')
+      return { label: 'no vote', phrase: 'has forgotten its votes, so it abstains', claim: null };
+    return kind === 'role' ? readLeaderBelief(kind, ...reported) : null;
+  },
   // The values that Paxos chooses from are colours.
   Paxos: (_kind, { acceptedColour, chosenColour: colour }) => {
     if (colour !== undefined)

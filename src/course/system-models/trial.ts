@@ -1,7 +1,7 @@
 import type { LabWithResult } from '../../room/activity/activity.ts';
 import type { Node } from '../../node/runtime/node.ts';
 import type { TraceEvent } from '../../node/trace/event.ts';
-import type { Milliseconds } from '../../node/vocabulary.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { type Cluster } from '../../simulator/cluster.ts';
 
 /**
@@ -14,8 +14,8 @@ export interface ModelTrial<Protocols> {
   readonly maxStopped: number;
   /** How long the run waits for the goal. If the algorithm reaches its goal at all, it does by then. */
   readonly deadlineMs: Milliseconds;
-  /** Adds the algorithm's protocols to a node. */
-  readonly addProtocols: (node: Node) => Protocols;
+  /** Adds the algorithm's protocols to a node. `ids` are those of all nodes. */
+  readonly addProtocols: (node: Node, ids: readonly NodeId[]) => Protocols;
   /** Starts the algorithm at one node. It’s called for each incarnation of each node, once the nodes are linked. */
   readonly startNode: (run: TrialRun<Protocols>, index: number) => void;
   /**

@@ -81,7 +81,8 @@ export interface GroupRules<T extends LabTypes> {
   /**
    * Several sizes are used in rotation, and simulated students fill the last group. Without a size, a class is one
    * group, or several of about eight if it's large. The `'whole class'` stays one group, over the links that it has
-   * anyway. So not all of its nodes are linked, and `secrets` has to tell each its neighbours.
+   * anyway. So not all of its nodes are linked, and `secrets` has to tell each its neighbours. A lab that uses the
+   * tree needs all links, so for it, that's the same as no size.
    */
   readonly size?: number | ((settings: T['settings']) => readonly number[]) | 'whole class';
   /** How many nodes, from the first on, have a role of their own. By default, all but the last of `look.role`'s list. */

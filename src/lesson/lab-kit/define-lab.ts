@@ -54,7 +54,8 @@ export function defineLab<
 /** The same for a lab of several files, which has to name its types so that they can share them. */
 export function defineLabWith<T extends LabTypes>(definition: LabDefinition<T>): DefinedLab<T>;
 export function defineLabWith(definition: LabDefinition<AnyLabTypes>): DefinedLab {
-  const { lane = 'stream', settings = {}, variants = {}, group = {}, look = {}, explanation = '' } = definition;
+  const { lane = 'stream', settings = {}, variants = {}, look = {}, explanation = '' } = definition;
+  const group = groupRulesOf(definition);
   const question = asFunction(definition.question);
   const properties = asFunction(definition.properties ?? []);
   const specialRoles = group.specialRoles ?? (Array.isArray(look.role) ? look.role.length - 1 : 0);
@@ -85,6 +86,12 @@ export function defineLabWith(definition: LabDefinition<AnyLabTypes>): DefinedLa
     measures: definition.measures ?? Object.fromEntries(heldShares),
   };
   return { ...lab, slides: definition.slides ?? defaultSlides(lab) };
+}
+
+/** The members of a store need links to each other. A large class has too few, so it plays such a lab in teams. */
+function groupRulesOf({ group = {}, uses }: LabDefinition<AnyLabTypes>): GroupRules<AnyLabTypes> {
+  const { size, ...otherRules } = group;
+  return uses?.tree && size === 'whole class' ? otherRules : group;
 }
 
 const asFunction = <Args extends unknown[], Value extends object>(value: Value | ((...args: Args) => Value)) =>

@@ -168,7 +168,7 @@ type NodeChoices = { readonly [question: string]: string | null };
 
 export class LabNode implements Protocol<Envelope> {
   readonly #lab: TeamLab;
-  readonly host: Host<Envelope>;
+  readonly #host: Host<Envelope>;
   readonly #environment: LabEnvironment;
   /** Undefined until the node first hears from the room. */
   #assignment: Assignment | null | undefined;
@@ -178,7 +178,7 @@ export class LabNode implements Protocol<Envelope> {
 
   constructor(lab: TeamLab, host: Host<Envelope>, environment: LabEnvironment) {
     this.#lab = lab;
-    this.host = host;
+    this.#host = host;
     this.#environment = environment;
   }
 
@@ -200,17 +200,28 @@ export class LabNode implements Protocol<Envelope> {
     if (isSameRound) return this.#runningRound?.assign(assignment!);
     this.#runningRound?.end();
     this.#runningRound = null;
-    const { disk } = this.host;
+    const { disk } = this.#host;
     for (const key of disk.keys()) if (!key.startsWith(diskPrefixOf(assignment?.number))) disk.delete(key);
     const earlyMessages = this.#earlyMessages;
     this.#earlyMessages = [];
+    this.#joinStore(assignment);
     if (assignment === null || assignment.group === null) return;
     this.#begin(assignment, assignment.group);
     for (const { from, message, number } of earlyMessages) this.receive(from, message, number);
   }
 
+  /**
+   * A node stays a member of its group's store until the round ends, even if its player is out or has crashed. The
+   * others may need it for their majority.
+   */
+  #joinStore(assignment: Assignment | null): void {
+    const stores = this.#environment.services?.().stores;
+    if (assignment?.startingGroup) stores?.open(assignment.number, assignment.startingGroup);
+    else stores?.closeAllBut(null);
+  }
+
   #begin(assignment: Assignment, group: readonly NodeId[]): void {
-    const { host } = this;
+    const host = this.#host;
     const lab = this.#lab;
     const environment = this.#environment;
     const round = assignment.number;
@@ -235,7 +246,7 @@ export class LabNode implements Protocol<Envelope> {
 
   /** The student's own code has failed, so the others no longer wait for this node in this round. */
   giveUp(): void {
-    if (this.#assignment) this.host.record('out', { round: this.#assignment.number });
+    if (this.#assignment) this.#host.record('out', { round: this.#assignment.number });
     this.#runningRound?.end();
     this.#runningRound = null;
     this.#environment.onChange?.();
@@ -305,7 +316,7 @@ class RunningRound {
     this.#assignment = assignment;
     this.#random = random;
     this.#envelopeSchema = envelopeSchemaOf(lab);
-    this.#services = openServices(environment.services?.() ?? {}, `${lab.name}-${round}-${group[0]}`, group);
+    this.#services = openServices(environment.services?.() ?? {}, round, group);
     this.#asking = new Asking({
       incarnation: host.incarnation,
       after: (delay, callback) => this.#after(delay, callback),

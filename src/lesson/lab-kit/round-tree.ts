@@ -1,6 +1,8 @@
-import type { KvOutcome } from '../../protocols/store/commands.ts';
-import type { TreeClient } from '../../protocols/store/client.ts';
-import type { EntryView } from '../../protocols/store/tree.ts';
+import type { Milliseconds } from '../../node/vocabulary.ts';
+import type { StoreClient } from '../../protocols/store/client.ts';
+
+/** How long an ephemeral name outlives its silent node. */
+const LEASE_MS: Milliseconds = 3_000;
 
 interface CreateOptions {
   /** Adds a number to the name, higher than any before. */
@@ -10,8 +12,8 @@ interface CreateOptions {
 }
 
 /**
- * A list of names that all nodes share, as in ZooKeeper: see `src/protocols/store/README.md`. A name is
- * removed when the node that created it restarts, or has been silent for 3 seconds.
+ * A list of names that a group shares, as in ZooKeeper: see `src/protocols/store/README.md`. A name is removed when the
+ * node that created it restarts, or has been silent for 3 seconds. Calls wait while no majority of the group is there.
  */
 export interface LabTree {
   /** Calls back with the name, or null if it's taken. */
@@ -26,69 +28,46 @@ export interface LabTree {
   watch(name: string, version: number, onChange: () => void): void;
 }
 
-/**
- * The branch of the class's shared tree that belongs to one round of a lab. Each name is a child of `root`, and has
- * null as its value. The branch is removed when the round ends.
- */
+/** A player's view of its round's store. Each name is a child of the root. */
 export class RoundTree implements LabTree {
-  readonly #tree: TreeClient;
-  readonly #root: string;
+  readonly #client: StoreClient;
   #isOver = false;
 
-  constructor(tree: TreeClient, root: string) {
-    this.#tree = tree;
-    this.#root = root;
+  constructor(client: StoreClient) {
+    this.#client = client;
   }
 
-  create(name: string, options: CreateOptions, onEnd: (name: string | null) => void): void {
-    this.#tree.create(
-      `${this.#root}/${name}`,
-      null,
-      { numbered: options.numbered, ephemeral: !options.lasting },
-      (outcome) => {
-        if (this.#isOver) return;
-        // `no-place` means that the parent doesn't exist yet.
-        if (isRefused(outcome, 'no-place')) return this.#createRoot(() => this.create(name, options, onEnd));
-        const path = 'ok' in outcome && outcome.ok ? (outcome.value as string) : null;
-        onEnd(path?.slice(this.#root.length + 1) ?? null);
-      },
-    );
+  create(name: string, { numbered, lasting }: CreateOptions, onEnd: (name: string | null) => void): void {
+    if (this.#isOver) return;
+    this.#client.create(`/${name}`, { numbered, leaseMs: lasting ? null : LEASE_MS }, (outcome) => {
+      if (!this.#isOver) onEnd('ok' in outcome && outcome.ok ? (outcome.value as string).slice(1) : null);
+    });
   }
 
   remove(name: string): void {
-    this.#tree.remove(`${this.#root}/${name}`, /* deep */ false, () => {});
+    if (!this.#isOver) this.#client.remove(`/${name}`, () => {});
   }
 
   look(name: string, onEnd: (names: readonly string[], version: number) => void): void {
-    this.#tree.look(this.#root, (outcome) => {
+    this.#client.read('/', (root) => {
       if (this.#isOver) return;
-      const rootEntry = entryOf(outcome);
-      if (name === '') return onEnd(rootEntry?.children ?? [], rootEntry?.version ?? 0);
-      this.#tree.look(`${this.#root}/${name}`, (entryOutcome) => {
-        if (!this.#isOver) onEnd(rootEntry?.children ?? [], entryOf(entryOutcome)?.version ?? 0);
+      const names = root?.children ?? [];
+      if (name === '') return onEnd(names, root?.version ?? 0);
+      this.#client.read(`/${name}`, (entry) => {
+        if (!this.#isOver) onEnd(names, entry?.version ?? 0);
       });
     });
   }
 
   watch(name: string, version: number, onChange: () => void): void {
-    this.#tree.watch(name === '' ? this.#root : `${this.#root}/${name}`, version, () => {
+    this.#client.watch(`/${name}`, version, () => {
       if (!this.#isOver) onChange();
     });
   }
 
+  /** The player has ended, as by `host.crash`. Its node may go on as a member of Raft, so its names wouldn't expire. */
   end(): void {
     this.#isOver = true;
-    this.#tree.remove(this.#root, /* deep */ true, () => {});
-  }
-
-  /** For all but the first node, this fails because the root already exists, and that's fine. */
-  #createRoot(onCreated: () => void): void {
-    this.#tree.create(this.#root, null, {}, () => {
-      if (!this.#isOver) onCreated();
-    });
+    this.#client.closeSession();
   }
 }
-
-const isRefused = (outcome: KvOutcome, reason: string) => 'ok' in outcome && !outcome.ok && outcome.reason === reason;
-
-const entryOf = (outcome: KvOutcome) => ('ok' in outcome && outcome.ok ? (outcome.value as EntryView | null) : null);

@@ -35,6 +35,8 @@ export type IsLinked = (a: NodeId, b: NodeId) => boolean;
 export interface Assignment extends Pick<Round, 'number' | 'settings' | 'gone'> {
   /** Null for a node that only watches. */
   readonly group: readonly NodeId[] | null;
+  /** The group in which the node began the round, even if it has `gone` since. */
+  readonly startingGroup: readonly NodeId[] | null;
   readonly secret: Json | undefined;
   readonly cue?: string | undefined;
   readonly isHurried?: boolean;
@@ -109,8 +111,18 @@ export function newRound(
 
 export function assignmentOf(round: Round, id: NodeId): Assignment {
   const { number, settings, groups, gone, secrets, cues, hurried = [] } = round;
-  const group = groups.find((each) => each.includes(id) && !gone.includes(id)) ?? null;
-  return { number, settings, group, gone, secret: secrets[id], cue: cues?.[id], isHurried: hurried.includes(id) };
+  const startingGroup = groups.find((each) => each.includes(id)) ?? null;
+  const group = gone.includes(id) ? null : startingGroup;
+  return {
+    number,
+    settings,
+    group,
+    startingGroup,
+    gone,
+    secret: secrets[id],
+    cue: cues?.[id],
+    isHurried: hurried.includes(id),
+  };
 }
 
 /**

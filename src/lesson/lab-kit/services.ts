@@ -1,5 +1,5 @@
 import type { Board } from '../../protocols/board/board.ts';
-import type { TreeClient } from '../../protocols/store/client.ts';
+import type { RoundStores } from '../../protocols/store/round-stores.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { type LabTree, RoundTree } from './round-tree.ts';
 import type { BoardEngineName, EngineName } from '../../protocols/merge/engine.ts';
@@ -16,7 +16,7 @@ import type { SystemModels } from './system-models.ts';
 
 /** The services that a lab's nodes need. `services.ts` describes them. */
 export interface UsedServices<T extends LabTypes> {
-  /** A coordination service like ZooKeeper. */
+  /** A coordination service like ZooKeeper, for each group. It works while a majority of the group is there. */
   readonly tree?: true;
   /** The shared board, which several merge engines replicate side by side. */
   readonly board?: {
@@ -61,8 +61,8 @@ export interface ComparedEngine {
 
 /** What a tab or the simulator provides. Each service is only needed by the labs that use it. */
 export interface NodeServices {
-  /** A coordination service like ZooKeeper. It needs a Raft leader, so the class elects one if it has none. */
-  readonly tree?: TreeClient;
+  /** A coordination service like ZooKeeper. Each group runs a Raft of its own for it, for one round. */
+  readonly stores?: RoundStores;
   /** The shared board, a replicated document. It's still there when the lab is closed. */
   readonly board?: Board;
   /** Simulates a class under a system model, in the background. `runNumber` seeds the run's randomness. */
@@ -94,10 +94,9 @@ export interface RoundServices {
   end(): void;
 }
 
-/** @param roundName unique among the rounds and teams of the room */
-export function openServices(services: NodeServices, roundName: string, group: readonly NodeId[]): RoundServices {
+export function openServices(services: NodeServices, round: number, group: readonly NodeId[]): RoundServices {
   const { board, simulator } = services;
-  const tree = services.tree && new RoundTree(services.tree, `/${roundName}`);
+  const tree = services.stores && new RoundTree(services.stores.open(round, group));
   let isOver = false;
   // During the round, only this group's members may write to the board.
   if (board) board.team = group;

@@ -88,7 +88,7 @@ export function isSafe({ algorithm, delays, failures }: Assumptions): boolean {
     case 'Bully election':
     case 'Lock without tokens':
       return delays === 'bounded' && failures === 'stop';
-    // A node that has lost its disk joins as a new member, so it can't break promises that it has forgotten.
+    // A node that has lost its disk no longer votes, so it can't break promises that it has forgotten.
     case 'Raft':
       return failures !== 'lie';
     case 'Paxos':

@@ -1,11 +1,9 @@
 import type { Face } from '../../node/faces.ts';
-import * as v from 'valibot';
 import type { LinkFaults } from '../../node/network/link-rule.ts';
 import { classWallOf, faultLookupOf } from '../../room/class-faults.ts';
 import { teamLabOf } from '../../room/lesson.ts';
 import type { StudentRoomState, Wall } from '../../room/room-state.ts';
 import type { NodeCondition } from '../../node/network/node-condition.ts';
-import { type RaftRole, ROLES } from '../../protocols/raft/roles.ts';
 import type { ActiveFaults, AppliedFaults } from '../../node/trace/event.ts';
 import type { RunState } from '../../node/trace/milestones.ts';
 import type { TraceIndex } from '../../node/trace/trace-index.ts';
@@ -15,7 +13,7 @@ import { shownName } from '../../room/hidden.ts';
 import { namedTitle } from '../../room/titles/named-title.ts';
 import { byName } from '../../room/identity/by-name.ts';
 import { memoized } from './memoized.ts';
-import { isRunning, type ObservedLink, type ObservedNode } from './observed.ts';
+import type { ObservedLink, ObservedNode } from './observed.ts';
 
 /**
  * The whole class at one moment, as the stage draws it. `liveMoment` makes it from what the nodes report now,
@@ -35,19 +33,8 @@ export interface ClassMoment {
 }
 
 export interface MomentNode extends ObservedNode {
-  /** Null if the node isn't in an election, has crashed, or doesn't report. */
-  readonly electionState: NodeElectionState | null;
   /** The node's faults, as in a `NodeCondition`. If a classmate has disconnected it, `unpluggedBy` has their name. */
   readonly condition: AppliedFaults;
-}
-
-/** A node's own view of the election. Other nodes may disagree. */
-export interface NodeElectionState {
-  /** The name of the Raft configuration that it belongs to. */
-  readonly configuration: string;
-  readonly role: RaftRole;
-  readonly leader: string | null;
-  readonly term: number;
 }
 
 export interface MomentLink extends ObservedLink {
@@ -64,7 +51,6 @@ export interface ObservedMesh {
 export function liveMoment(
   { nodes, links }: ObservedMesh,
   roomState: StudentRoomState,
-  traceIndex: TraceIndex,
   now: Milliseconds,
 ): ClassMoment {
   const { title } = roomState;
@@ -73,8 +59,6 @@ export function liveMoment(
     at: now,
     nodes: nodes.map((node) => ({
       ...node,
-      // A killed or sleeping tab can't report that it no longer leads.
-      electionState: isRunning(node) ? electionStateAt(traceIndex, node.id, now) : null,
       condition: liveCondition(node, roomState),
     })),
     links: links.map((link) => ({ ...link, aToB: between(link.a, link.b), bToA: between(link.b, link.a) })),
@@ -131,7 +115,6 @@ export function replayMoment(
       present: true,
       // Whether the trace has any event of this node by then.
       watched: runState !== 'never-seen',
-      electionState: runState === 'up' || runState === 'paused' ? electionStateAt(traceIndex, id, at) : null,
       condition,
     };
   });
@@ -204,20 +187,6 @@ function latestChangeAt(
   }
   return null;
 }
-
-function electionStateAt(traceIndex: TraceIndex, id: NodeId, at: Milliseconds): NodeElectionState | null {
-  const annotation = traceIndex.elections.roles.at(id, at);
-  const parsed = v.safeParse(electionStateSchema, annotation);
-  return parsed.success ? parsed.output : null;
-}
-
-/** Events come from other tabs, which may report anything. */
-const electionStateSchema = v.object({
-  configuration: v.string(),
-  role: v.picklist(ROLES),
-  leader: v.nullable(v.string()),
-  term: v.number(),
-});
 
 /** The fields of a node's condition that are set, without its id. */
 function faultsOf(condition: NodeCondition | undefined): AppliedFaults {

@@ -23,6 +23,8 @@ export const MAX_BACKLOG_BYTES = 16 * 1024 * 1024;
  * end. What it stores is written atomically, and its messages wait for that write (`outbox.ts`).
  */
 export class Node implements TransportListener {
+  /** Whether it has restarted with an empty disk, or with none. It may then have forgotten what it has promised. */
+  readonly hasAmnesia: boolean;
   readonly #environment: Environment;
   readonly #protocols = new Map<string, HostedProtocol>();
   /** Counts the frames that were dropped before their protocol was known. */
@@ -53,6 +55,7 @@ export class Node implements TransportListener {
     this.#stamper = new Stamper(environment);
     this.#inbox = new Inbox(environment.room, this.#protocols);
     this.#outbox = new Outbox(environment, this.#stamper);
+    this.hasAmnesia = environment.incarnation > 1 && this.#outbox.store.keys('').length === 0;
   }
 
   /** Creates a protocol, which starts when the node does. On a running node, call this within `extend`. */

@@ -78,7 +78,7 @@ const FNV_PRIME = 0x01000193;
 
 /** Whether a protocol sends all the time, whatever people do. Such messages are the first to be left out. */
 export const isRoutine = (protocol: string): boolean =>
-  ['membership', 'timesync', 'election', 'grid-raft'].includes(protocol);
+  ['membership', 'timesync', 'raft', 'grid-raft'].includes(protocol);
 
 const EXTRA_LEVELS = new Map([
   ['broadcast', 6],

@@ -48,13 +48,6 @@ export class Causality {
     return new Cone(event, this.#histories);
   }
 
-  /** `before` if `a` happened before `b`. */
-  order(a: TraceEvent, b: TraceEvent): CausalOrder {
-    if (isBefore(a, b, this.#histories)) return 'before';
-    if (isBefore(b, a, this.#histories)) return 'after';
-    return a.node === b.node ? 'equal' : 'concurrent';
-  }
-
   sendOf(receive: ReceiveEvent): SendEvent | undefined {
     return this.#messages.sendOf(receive);
   }
@@ -114,12 +107,6 @@ export class Cone {
     if (tick >= this.futureFrom(other.node)) return 'after';
     return other.node === this.event.node ? 'equal' : 'concurrent';
   }
-}
-
-function isBefore(a: TraceEvent, b: TraceEvent, histories: Histories): boolean {
-  const tick = tickOf(a);
-  if (a.node === b.node) return tick < tickOf(b);
-  return tick <= (b.vector[a.node] ?? 0) || tick <= (causalPast(b, histories).get(a.node) ?? 0);
 }
 
 /**

@@ -1,7 +1,6 @@
 import type { Milliseconds, NodeId } from '../vocabulary.ts';
 import { ByTime } from './by-time.ts';
 import { Causality, MAX_INDEXED_EVENTS } from './causality.ts';
-import { ElectionAnnotations } from './election-annotations.ts';
 import type { ActiveFaults, AppliedFaults, TraceEvent } from './event.ts';
 import { type Flight, Flights, MAX_EVENTS_PER_MESSAGE, type ReceiveEvent, type SendEvent } from './messages.ts';
 import { Traffic } from './metrics.ts';
@@ -51,8 +50,6 @@ export class TraceIndex {
   readonly causality: Causality;
   /** Counts each protocol's messages and bytes. */
   readonly traffic = new Traffic();
-  /** Each node's Raft state over time. */
-  readonly elections = new ElectionAnnotations();
   /** Rises with every event and summary that is added, so that views can tell when to recompute. */
   changeCount = 0;
   readonly #events = new ByTime<TraceEvent>(({ at }) => at);
@@ -85,7 +82,6 @@ export class TraceIndex {
     this.#events.add(event);
     this.traffic.add(event);
     this.#milestones.add(event);
-    this.elections.add(event);
     if (event.type === 'annotation') this.#addAnnotation(event);
     if (event.type === 'send') this.#addSend(event);
     if (event.type === 'receive') this.#addReceipt(event);

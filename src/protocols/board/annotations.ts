@@ -11,7 +11,7 @@ import {
   type ReplicaKey,
   type VersionVector,
 } from '../../node/replica.ts';
-import type { AnnotationDetail } from '../../node/trace/state-annotations.ts';
+import type { Detail } from '../../node/runtime/host.ts';
 import type { Annotation } from '../../node/trace/trace-index.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { editionSchema } from '../gossip/messages.ts';
@@ -41,12 +41,12 @@ export type BoardAnnotation = { readonly edition: number } & (
 );
 
 /** `edit`, `do` and `key` are only for people who read the trace. */
-export function editAnnotationDetail(edition: number, edit: Edit): AnnotationDetail {
+export function editAnnotationDetail(edition: number, edit: Edit): Detail {
   return { edit: editIdOf(edit), do: edit.action.do, key: edit.action.key, edition, number: edit.number };
 }
 
 /** @param forkCount how many authors' edits the node has dropped, because they forked */
-export function seenAnnotationDetail(edition: number, seen: VersionVector, forkCount: number): AnnotationDetail {
+export function seenAnnotationDetail(edition: number, seen: VersionVector, forkCount: number): Detail {
   return { edition, seen: versionVectorAsText(seen), forkCount };
 }
 

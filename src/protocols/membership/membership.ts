@@ -59,7 +59,6 @@ export class Membership implements Protocol<MembershipMessage> {
   readonly #sender: Sender;
   readonly #probes: Probes;
   readonly #verdictListeners = new Set<(view: MemberView) => void>();
-  #claimsListener: ((from: NodeId, claims: readonly MemberClaim[]) => void) | null = null;
   /** Notices from a late tick that this node was paused. */
   readonly #pauseDetector = new FreezeDetector(PAUSE_DETECTED_MS);
   #nextTickAt: Milliseconds = Infinity;
@@ -107,7 +106,6 @@ export class Membership implements Protocol<MembershipMessage> {
     }
     // A roster is the sender's list of all nodes. The listener doesn't get it, because it comes in several parts, and
     // a part without this node would seem to say that nobody accuses this node.
-    if (type !== 'roster') this.#claimsListener?.(from, claims);
     switch (type) {
       case 'ping':
         this.#beliefs.recordRoundTrip(from, message.rttMs);
@@ -206,11 +204,6 @@ export class Membership implements Protocol<MembershipMessage> {
   /** Tells the neighbours that this node is leaving. A link that opens later makes it a member again. */
   leave(): void {
     this.#sender.leave();
-  }
-
-  /** `listener` gets the claims in each neighbour's messages. If a neighbour suspects this node, that's among them. */
-  listenToClaims(listener: (from: NodeId, claims: readonly MemberClaim[]) => void): void {
-    this.#claimsListener = listener;
   }
 
   /** For the simulator's checks. `updates` wait to be piggybacked on messages, and `probes` wait for an answer. */

@@ -25,9 +25,6 @@ export interface LinkControl {
 /** `activeView` is the number of links that a node aims for: two in each ring. */
 export type OverlayOptions = MeshSizeOptions & Pick<NodeOptions, 'activeView' | 'teams' | 'keepsLinks' | 'live'>;
 
-/** How many links to Raft's members a node keeps that isn't a member itself. */
-const LINKS_TO_RAFT = 2;
-
 /** How often a node chooses its links again. */
 const REVIEW_EVERY_MS: Milliseconds = 500;
 
@@ -43,12 +40,11 @@ const FULL_MESH_AFTER_MS: Milliseconds = 5_000;
 /**
  * Chooses a node's links in a class that is too large for a full mesh. All nodes stand in a few rings, each in another
  * order, and every node keeps a link to the next in each ring. Such rings hardly ever fall apart, even if half of the
- * class leaves at once (Law and Siu, 2003). A node also keeps links to its group in a lab, and to Raft's members.
+ * class leaves at once (Law and Siu, 2003). A node also keeps links to its group in a lab.
  */
 export class Overlay implements Protocol<never> {
   /** Whether this node only keeps a few neighbours, instead of a full mesh. */
   isPartial = false;
-  raftMembers: () => readonly NodeId[] = () => [];
   readonly #host: Host<never>;
   readonly #links: LinkControl;
   readonly #isDead: (id: NodeId) => boolean;
@@ -63,10 +59,6 @@ export class Overlay implements Protocol<never> {
     this.#host = host;
     this.#links = links;
     this.#isDead = isDead;
-  }
-
-  contacts(): readonly NodeId[] {
-    return this.#links.contacts();
   }
 
   start(): void {
@@ -100,17 +92,8 @@ export class Overlay implements Protocol<never> {
     // In the live class, the rings are spares that nobody uses, so their silence means nothing.
     const isResponsive = options.live ? () => true : hasAnswered;
     const teammates = options.teams?.find((team) => team.includes(host.self)) ?? [];
-    const raftMembers = this.raftMembers();
     const isContact = (id: NodeId) => contacts.includes(id);
-    // Opening a link takes time, so prefer Raft members to which a link is open anyway.
-    const linkedMembers = raftMembers.filter((id) => linked.has(id));
-    const memberCandidates = linkedMembers.length < LINKS_TO_RAFT ? raftMembers.filter(isContact) : linkedMembers;
-    const needed = [
-      ...ringSuccessors(host.self, contacts, options, isResponsive),
-      ...(raftMembers.includes(host.self)
-        ? raftMembers
-        : ringSuccessors(host.self, memberCandidates, { activeView: 2 * LINKS_TO_RAFT }, isResponsive)),
-    ];
+    const needed = ringSuccessors(host.self, contacts, options, isResponsive);
     for (const id of [...needed, ...teammates, ...(options.keepsLinks ? linked : [])].filter(isContact)) {
       const { since } = wantedLinks.get(id) ?? { since: now };
       wantedLinks.set(id, { since, neededAt: now });

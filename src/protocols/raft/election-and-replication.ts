@@ -5,7 +5,7 @@ import type { Command, Entry, Host, Messages, Player } from './contract.ts';
 /**
  * Raft: leader election and log replication, with the names of figure 2 in its paper (Ongaro and Ousterhout, 2014).
  * Students write the same in a project, and this is its model solution. The set of nodes never changes, and the log is
- * never compacted: `reconfigurable-raft.ts` adds both.
+ * never compacted. `member.ts` runs it for a lab's group, and `grid/grid-raft.ts` for the live class.
  *
  * It keeps the invariants of figure 3:
  * - Each term has one leader at most.

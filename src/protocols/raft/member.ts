@@ -1,60 +1,45 @@
-import * as v from 'valibot';
-import { configurationNameOf } from '../../room/founding.ts';
-import type { Cancel, Host as NodeHost } from '../../node/runtime/host.ts';
-import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import { encodedBytes } from '../../node/wire/frame.ts';
-import { commandSchema as storeCommandSchema, type StoreReply, type StoreCommand } from '../store/commands.ts';
-import { checksumOf, type Tree } from '../store/tree.ts';
-import type { Command, Entry, Host, Messages, Persisted, Player, Raft } from './contract.ts';
-import {
-  configurationSchema,
-  MAX_ENTRIES,
-  membersSchema,
-  nodeIdIn,
-  type RaftReply,
-  type RaftWireMessage,
-  type Configuration,
-  type RequestOf,
-} from './messages.ts';
-import type { RaftAnnotations } from './annotations.ts';
-import type { Rpc } from './rpc.ts';
-import type { RaftRole } from './roles.ts';
+import type { Cancel, Detail, Host as NodeHost } from '../../node/runtime/host.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import { crc32, encodeBody, encodedBytes } from '../../node/wire/frame.ts';
+import type { Command, Host, Messages, Persisted, Player } from './contract.ts';
+import raft from './election-and-replication.ts';
+import { majorityOf, type RaftRole } from './roles.ts';
+import { EMPTY_STATE, loadState, saveState } from './stored-state.ts';
 
 /** The election timeout doubles after each election that nobody has won, up to this many times. */
 const MAX_DOUBLINGS = 3;
 
-/**
- * On a busy machine, timers get extra time (`graceMs`). One of this length, the paper's shortest election timeout, gets
- * all of it. A shorter one gets a proportional part, because a student's Raft may count many ticks for one timeout.
- */
-const FULL_GRACE_TIMEOUT_MS: Milliseconds = 150;
-
-/**
- * For this long after a message from its leader, a member ignores candidates (leader stickiness, section 4.2.3 of
- * Raft's dissertation).
- */
+/** For this long after a message from its leader, a member ignores candidates. */
 const LEADER_STICKINESS_MS: Milliseconds = 450;
 
 /** A leader only counts as the leader while a majority has answered it within this time (etcd's CheckQuorum). */
 const CHECK_QUORUM_MS: Milliseconds = 500;
 
-/** On a busy machine or a bad network, answers may take seconds, and they still count. */
-const RPC_TIMEOUT_MS: Milliseconds = 5_000;
-
-/** With this many entries, the leader begins the next configuration, which has a new log. */
-export const RECONFIGURE_AT_LENGTH = 1_000;
+/** The period of `#tick`. It's the same as that of a leader's heartbeats. */
+const TICK_MS: Milliseconds = 150;
 
 /**
- * A log may exceed `RECONFIGURE_AT_LENGTH` because each new leader adds a `StopSign` until one is committed. A member
- * refuses to save a longer log, so nobody can fill its disk.
+ * The grace period is this many times as long as this node's timers are late. Late timers show that the machine is
+ * busy, and so are probably the others. A request and its reply can each be held up at the sender, in the network and
+ * at the receiver, which makes six such delays.
  */
-export const MAX_LOG_LENGTH = RECONFIGURE_AT_LENGTH + 250;
+const LAG_FACTOR = 6;
+
+/** The longest grace period. A longer delay shows that the node was paused, and not that the machine is busy. */
+const MAX_GRACE_MS: Milliseconds = 2_000;
+
+/** The share of the grace period that is left after a punctual tick. */
+const GRACE_DECAY = 0.95;
 
 /**
- * Enough for a compare-and-set with two of the largest values. The 50 entries that `election-and-replication.ts` sends
- * together still fit into one message.
+ * The log is never compacted, because it only lasts for one round of a lab. The busiest of ours writes about 400
+ * entries. A member refuses a longer log or a larger entry, so nobody can fill its disk.
  */
-export const MAX_ENTRY_BYTES = 18 * 1024;
+export const MAX_LOG_LENGTH = 10_000;
+export const MAX_ENTRY_BYTES = 2 * 1024;
+
+/** The end of the log is kept for the entry with which each new leader begins, so a full log can still be read. */
+const RESERVED_ENTRIES = 250;
 
 /**
  * How far a received term may be ahead of a member's own. A node that's cut off needs a week of failed elections to get
@@ -62,376 +47,344 @@ export const MAX_ENTRY_BYTES = 18 * 1024;
  */
 export const MAX_TERM_JUMP = 1_000_000;
 
-/** `next` lists the members of the next configuration, and `by` is the node that is to lead it first. */
-const stopSignSchema = v.object({
-  next: membersSchema,
-  by: configurationSchema.entries.by,
-  /** Multiplies the next configuration's timeouts, to suit the size of the class. */
-  slowdown: configurationSchema.entries.slowdown,
-  /**
-   * Whether the next configuration begins a new chain of configurations. If a faulty Raft has given this one two
-   * successors, the nodes in the other one can then join.
-   */
-  newLineage: v.boolean(),
-});
-const entryContentSchema = v.union([storeCommandSchema, stopSignSchema]);
+/** Each of 24 members may have a few dozen reads open. Further ones are dropped, and their clients retry. */
+const MAX_PENDING_READS = 1_024;
 
-/** Null for an empty entry, and for one that can't be parsed: a leader could have put anything into the log. */
-function parseEntry({ command }: Entry): StoreCommand | StopSign | null {
-  try {
-    const { success, output } = v.safeParse(entryContentSchema, JSON.parse(command.value));
-    return success ? output : null;
-  } catch {
-    return null;
-  }
+type Rpc = 'vote' | 'append';
+
+export interface StateMachine {
+  /** Applies a committed command. It may be any text, because a Byzantine leader can put anything into the log. */
+  apply(command: string): void;
+  /** A hash of all that was applied, for the trace. */
+  digest(): number;
 }
-
-const commandIn = (entry: Entry): StoreCommand | null => {
-  const content = parseEntry(entry);
-  return content !== null && 'operation' in content ? content : null;
-};
-
-/** A log entry on the disk, with the key of the configuration that it belongs to. */
-interface StoredEntry {
-  readonly configuration: string;
-  readonly entry: Entry;
-}
-
-/**
- * The entry that ends a configuration's log, and names the next configuration's members and first leader (Lamport,
- * Malkhi and Zhou, 'Reconfiguring a State Machine'). Entries after it are ignored.
- */
-export type StopSign = v.InferOutput<typeof stopSignSchema>;
 
 export interface RaftMemberOptions {
-  readonly host: NodeHost<RaftWireMessage>;
-  readonly rpc: Rpc;
-  /** The replicated state machine: this node's copy of the store. */
-  readonly tree: Tree;
-  readonly annotations: RaftAnnotations;
-  /** The implementation to run: `election-and-replication.ts`, or one that a student has written. */
-  readonly raft: Raft;
-  /** Every timeout is multiplied by this. */
-  readonly timeoutFactor: () => number;
-  /** Extra time that this node gives its leader while its own timers fire late, as they do on a busy machine. */
-  readonly graceMs: () => Milliseconds;
-  /** Called when a stop sign is applied. The tree then has the state that the next configuration begins with. */
-  readonly onStopSign: (stopSign: StopSign, term: number) => void;
+  readonly host: Pick<NodeHost<never>, 'self' | 'random' | 'monotonic' | 'after' | 'disk' | 'record'>;
+  /** This node is one of them, and they never change. */
+  readonly members: readonly NodeId[];
+  /** Sends an RPC to another member. */
+  readonly ask: Host['ask'];
+  readonly stateMachine: StateMachine;
+  /** Multiplies Raft's timeouts and the time between its heartbeats. */
+  readonly slowdown: () => number;
+  /** Called when this member begins or ceases to lead. */
   readonly onLeadershipChange: (leads: boolean) => void;
-  /** Called if entries that the tree has applied are replaced. Only a Byzantine node or a faulty Raft causes that. */
-  readonly onDiverged: () => void;
+}
+
+/** A node's role, and who it believes to be the leader. */
+export interface RaftStatus {
+  readonly role: RaftRole;
+  readonly leader: NodeId | null;
+  readonly term: number;
+}
+
+/** A read, with the number of requests that the leader had sent, and the length of its log, when the read came. */
+interface PendingRead {
+  readonly requestCount: number;
+  readonly logLength: number;
+  readonly onReady: () => void;
 }
 
 /**
- * Runs Raft on this node for one configuration, which is a fixed set of members with a log of its own. This class gives
- * the Raft a disk, timers and messages, and applies its committed entries to the store's tree.
+ * Runs `election-and-replication.ts` on one node of a fixed group. It gives that Raft a disk, timers and messages, and
+ * applies its committed entries to a state machine. From Raft's dissertation (Ongaro, 2014), it adds:
  *
- * A node that was cut off comes back with a high term, which would depose a leader that everybody else can reach. So a
- * member ignores candidates with a higher term as long as it leads, or gets its leader's heartbeats.
+ * - Leader stickiness (section 4.2.3). A node that was cut off comes back with a high term, which would depose a leader
+ *   that everybody else can reach. So a member ignores candidates as long as it leads, or gets its leader's heartbeats.
+ * - Reads that don't enter the log (section 6.4).
+ *
+ * It records its role, votes and log in the trace, from which `simulator/checkers/raft-invariants.ts` checks safety.
  */
 export class RaftMember {
-  role: RaftRole = 'follower';
-  leader: NodeId | null = null;
-  term = 0;
-  lastApplied = 0;
   readonly #options: RaftMemberOptions;
-  /** Stored with each log entry, to tell it from the entries of earlier configurations. */
-  readonly #configurationKey: string;
-  readonly #members: readonly NodeId[];
-  /** How many log entries all earlier configurations had. Indexes in the trace count them too. */
-  readonly #entriesBefore: number;
-  /** The running Raft: its `start`, and a handler for each type of message. */
-  #handlers!: Player;
-  #persisted: Persisted = { term: 0, votedFor: null, log: [] };
-  /** For each entry, a hash of the log up to that entry. */
-  #digests: number[] = [];
-  #leaderContactAt: Milliseconds;
+  /** The running Raft's handler for each type of message. Empty until `start`. */
+  #handlers: Player = {};
+  #persisted = EMPTY_STATE;
+  #role: RaftRole = 'follower';
+  #leader: NodeId | null = null;
+  #lastApplied = 0;
+  #leaderContactAt: Milliseconds = -Infinity;
   /** The last term that had a leader, as far as this member knows. */
   #lastTermWithLeader = 0;
-  /** When each member last replied to this one. */
-  readonly #repliedAt = new Map<NodeId, Milliseconds>();
-  /** The tree's reply to each open proposal of this node, by `client/number`. Null until the entry is applied. */
-  readonly #replies = new Map<string, StoreReply | null>();
-  #proposalCount = 0;
-  #isStopped = false;
+  /** Extra time that this node gives its leader while its own timers fire late. */
+  #graceMs: Milliseconds = 0;
+  #requestCount = 0;
+  /** For each member: when it last replied, and the number of the latest request that it has accepted the term of. */
+  readonly #lastReplies = new Map<NodeId, { readonly at: Milliseconds; readonly requestNumber: number }>();
+  /** The oldest first. */
+  #pendingReads: PendingRead[] = [];
+  /** For each entry, a hash of the log up to that entry. */
+  readonly #digests: number[] = [];
+  #recordedStatus = '';
 
-  /** @param isFirstLeader whether this node stands for election at once, without waiting for a timeout */
-  constructor(configuration: Configuration, options: RaftMemberOptions, isFirstLeader: boolean) {
+  constructor(options: RaftMemberOptions) {
     this.#options = options;
-    this.#configurationKey = `${configurationNameOf(configuration)} ${configuration.hash}`;
-    this.#members = configuration.members.map(nodeIdIn);
-    this.#entriesBefore = configuration.entriesBefore;
-    this.#leaderContactAt = this.#now;
-    this.#load(configuration.term);
-    this.#lastTermWithLeader = this.term;
-    this.#handlers = options.raft(this.#makeHost(isFirstLeader));
   }
 
+  /** Goes on from what the disk has, as a follower. */
   start(): void {
+    this.#persisted = loadState(this.#options.host.disk);
+    this.#lastTermWithLeader = this.#term;
+    this.#record('loaded', { logLength: this.#persisted.log.length });
+    this.#recordLog(0);
+    this.#handlers = raft(this.#raftHost());
     this.#handlers.start?.();
+    this.#tick();
   }
 
-  stop(): void {
-    this.#isStopped = true;
+  get status(): RaftStatus {
+    const term = this.#term;
+    if (this.#role === 'leader' && !this.#isLeaderWithQuorum) return { role: 'follower', leader: null, term };
+    return { role: this.#role, leader: this.#leader, term };
   }
 
-  get logLength(): number {
-    return this.#persisted.log.length;
-  }
-
-  /** The commands in the log that this member hasn't applied. Some of them may be committed without its knowledge. */
-  unappliedCommands(): StoreCommand[] {
-    return this.#persisted.log.slice(this.lastApplied).flatMap((entry) => commandIn(entry) ?? []);
-  }
-
-  /** The applied commands after this index, for a non-voting node. Null stands for an entry that is no command. */
-  committedAfter(index: number): (StoreCommand | null)[] {
-    return this.#persisted.log.slice(index, Math.min(this.lastApplied, index + MAX_ENTRIES)).map(commandIn);
-  }
-
-  /** Whether this member leads, and a majority still answers it. */
-  get isLeaderWithQuorum(): boolean {
-    if (this.role !== 'leader') return false;
-    const since = this.#now - CHECK_QUORUM_MS * this.#options.timeoutFactor();
-    const responsive = this.#members.filter(
-      (id) => id === this.#self || (this.#repliedAt.get(id) ?? -Infinity) > since,
-    );
-    return responsive.length > this.#members.length / 2;
-  }
-
-  /** The leader, if this node has heard from it so recently that nobody else can have been elected. */
+  /** The leader, if this node has heard from it so recently that nobody else is likely to have been elected. */
   get recentLeader(): NodeId | null {
-    if (this.role === 'leader') return this.isLeaderWithQuorum ? this.#self : null;
-    return this.#now - this.#leaderContactAt < LEADER_STICKINESS_MS * this.#options.timeoutFactor()
-      ? this.leader
-      : null;
+    if (this.#role === 'leader') return this.#isLeaderWithQuorum ? this.#self : null;
+    return this.#now - this.#leaderContactAt < LEADER_STICKINESS_MS * this.#options.slowdown() ? this.#leader : null;
   }
 
-  get leaderlessMs(): Milliseconds {
-    return this.isLeaderWithQuorum ? 0 : this.#now - this.#leaderContactAt;
+  /** Whether this member leads, and has committed an entry of its term. Only then has it applied all earlier ones. */
+  get isServing(): boolean {
+    return this.#isLeaderWithQuorum && this.#persisted.log[this.#lastApplied - 1]?.term === this.#term;
   }
 
-  handleRequest(from: NodeId, request: RequestOf<'vote' | 'append'>, answer: (answer: RaftReply) => void): void {
-    // `what` is the kind of request, which the reply repeats as `to`.
-    const { what, ...body } = request;
-    const { term } = body;
-    if (!this.#isCredibleTerm(term) || (request.what === 'append' && !isWithinLimits(request))) return;
-    if (what === 'vote' && term > this.term && this.recentLeader !== null) return;
-    const reply = (result: Messages['vote' | 'append'][1]) => {
-      if (this.#isStopped) return;
-      if (what === 'append' && result.term === term && from !== this.#self) this.#follow(from);
-      answer({ to: what, ...result });
-    };
-    this.#handlers[what]?.(from, body as never, reply);
+  get isLogFull(): boolean {
+    return this.#persisted.log.length >= MAX_LOG_LENGTH - RESERVED_ENTRIES;
+  }
+
+  /** Appends a command to the leader's log. `onEnd` is called once it's applied, or was replaced, and may never be. */
+  propose(command: string, onEnd: () => void = () => {}): void {
+    // Raft's own small store isn't used. To it, every entry is the same `put`, whose value is the real command.
+    const put: Command = { client: '', number: 0, does: 'put', key: '', value: command };
+    this.#handlers.command?.(this.#self, put, onEnd);
   }
 
   /**
-   * Proposing null adds an empty entry, which commits all entries before it. `onEnd` gets null if the command had no
-   * effect, or if its outcome is unknown.
+   * Calls back once the leader's state machine is safe to read: it has applied all that is in the log now, and a
+   * majority has confirmed that there's no newer leader. It never calls back if this member ceases to lead first.
    */
-  propose(command: StoreCommand | StopSign | null, onEnd: (reply: StoreReply | null) => void = () => {}): void {
-    const client = `${this.#self}.${this.#options.host.incarnation}`;
-    const number = (this.#proposalCount += 1);
-    const key = `${client}/${number}`;
-    this.#replies.set(key, null);
-    // A Raft only knows the simple commands of `contract.ts`, so the real one travels as JSON in the value of a `put`.
-    const putCommand: Command = { client, number, does: 'put', key: '', value: JSON.stringify(command) };
-    this.#handlers.command?.(this.#self, putCommand, ({ done }) => {
-      const reply = done ? (this.#replies.get(key) ?? null) : null;
-      this.#replies.delete(key);
-      onEnd(reply);
-    });
+  whenReadable(onReady: () => void): void {
+    if (this.#pendingReads.length >= MAX_PENDING_READS) return;
+    this.#pendingReads.push({ requestCount: this.#requestCount, logLength: this.#persisted.log.length, onReady });
+    // Otherwise heartbeats are under way already, and all reads that come meanwhile share the next ones.
+    if (this.#pendingReads.length === 1) this.#sendHeartbeats();
+    this.#serveReads();
+  }
+
+  onRequestVote(from: NodeId, request: Messages['vote'][0], reply: (body: Messages['vote'][1]) => void): void {
+    if (!this.#isCredibleTerm(request.term) || (request.term > this.#term && this.recentLeader !== null)) return;
+    this.#handlers.vote?.(from, request, reply);
+    this.#recordStatus();
+  }
+
+  onAppendEntries(from: NodeId, request: Messages['append'][0], reply: (body: Messages['append'][1]) => void): void {
+    if (!this.#isCredibleTerm(request.term) || !isWithinLimits(request)) return;
+    this.#handlers.append?.(from, request, reply);
+    if (request.term === this.#term) {
+      this.#role = 'follower';
+      this.#leader = from;
+      this.#leaderContactAt = this.#now;
+      this.#lastTermWithLeader = request.term;
+    }
+    this.#recordStatus();
   }
 
   get #self(): NodeId {
     return this.#options.host.self;
   }
 
+  get #others(): readonly NodeId[] {
+    return this.#options.members.filter((id) => id !== this.#self);
+  }
+
+  get #term(): number {
+    return this.#persisted.term;
+  }
+
   get #now(): Milliseconds {
     return this.#options.host.monotonic();
   }
 
+  get #isLeaderWithQuorum(): boolean {
+    if (this.#role !== 'leader') return false;
+    const since = this.#now - CHECK_QUORUM_MS * this.#options.slowdown();
+    return this.#hasQuorum(({ at }) => at > since);
+  }
+
+  /** Whether this member makes a majority with those whose last reply counts. */
+  #hasQuorum(counts: (reply: { readonly at: Milliseconds; readonly requestNumber: number }) => boolean): boolean {
+    return 1 + [...this.#lastReplies.values()].filter(counts).length >= majorityOf(this.#options.members.length);
+  }
+
   #isCredibleTerm(term: number): boolean {
-    return term <= this.term + MAX_TERM_JUMP;
+    return term <= this.#term + MAX_TERM_JUMP;
   }
 
-  #follow(leader: NodeId): void {
-    this.#lastTermWithLeader = this.term;
-    this.role = 'follower';
-    this.leader = leader;
-    this.#leaderContactAt = this.#now;
-  }
+  // What Raft asks of its host
 
-  #makeHost(isFirstLeader: boolean): Host {
-    const { host, timeoutFactor } = this.#options;
-    const members = this.#members;
+  #raftHost(): Host {
+    const { host, members } = this.#options;
     return {
       self: host.self,
       group: members,
-      others: members.filter((id) => id !== host.self),
+      others: this.#others,
       persisted: this.#persisted,
-      persist: (changes) => this.#isStopped || this.#persist({ ...this.#persisted, ...changes }),
+      persist: (changes) => this.#persist({ ...this.#persisted, ...changes }),
       random: () => host.random(),
       monotonic: () => host.monotonic(),
-      after: (delayMs, callback) => {
-        // The first leader's first timer is its election timeout, which fires at once.
-        const waitMs = isFirstLeader ? 0 : delayMs * timeoutFactor();
-        const extraMs = isFirstLeader ? 0 : this.#extraTimeoutMs(delayMs);
-        isFirstLeader = false;
-        return this.#setTimer(waitMs, extraMs, callback);
-      },
+      after: (delayMs, callback) => this.#setTimer(delayMs, callback),
       ask: this.#ask,
       report: ({ leads, applied }) => {
-        if (this.#isStopped) return;
         if (applied !== undefined) this.#applyEntry(applied);
-        if (leads === undefined) return;
-        this.role = leads ? 'leader' : 'follower';
-        this.leader = leads ? host.self : null;
-        if (leads) this.#lastTermWithLeader = this.term;
-        this.#options.onLeadershipChange(leads);
+        if (leads !== undefined) this.#setLeading(leads);
       },
     };
   }
 
-  /**
-   * How much longer than `delayMs` an election timeout lasts: exponential backoff after elections that nobody has won,
-   * plus the grace period of a busy machine.
-   */
-  #extraTimeoutMs(delayMs: Milliseconds): Milliseconds {
-    const { timeoutFactor, graceMs } = this.#options;
-    const failedElections = Math.max(0, this.term - this.#lastTermWithLeader - 1);
-    const backoffMs = delayMs * timeoutFactor() * (2 ** Math.min(failedElections, MAX_DOUBLINGS) - 1);
-    return backoffMs + graceMs() * Math.min(1, delayMs / FULL_GRACE_TIMEOUT_MS);
+  #persist({ term, votedFor, log }: Persisted): void {
+    const before = this.#persisted;
+    this.#persisted = { term, votedFor, log: [...log] };
+    const commonLength = saveState(this.#options.host.disk, before, this.#persisted);
+    const isNewTerm = term !== before.term;
+    if (isNewTerm) {
+      this.#role = votedFor === this.#self ? 'candidate' : 'follower';
+      this.#leader = null;
+    }
+    if (votedFor !== null && (isNewTerm || votedFor !== before.votedFor)) this.#record('vote', { term, for: votedFor });
+    this.#recordLog(commonLength);
   }
 
   /**
-   * A Raft doesn't say what its timers are for, so they're told apart by its role: a leader's timers are for
-   * heartbeats, which must be on time, and any other node's lead to an election. A Raft may set a timer just before it
-   * reports that it leads, so the role is checked again when the time is up.
+   * Raft doesn't say what its timer is for, so it's told by the role: a leader's is for heartbeats, which must be on
+   * time, and any other node's leads to an election. Raft sets the timer just before it reports that it leads, so the
+   * role is read when the time is up.
    */
-  #setTimer(waitMs: Milliseconds, extraMs: Milliseconds, callback: () => void): Cancel {
-    const { host, annotations } = this.#options;
-    const wasLeaderAtStart = this.role === 'leader';
+  #setTimer(delayMs: Milliseconds, callback: () => void): Cancel {
+    const { host, slowdown } = this.#options;
+    // People are waiting for the group's first leader, so only later elections are slowed down.
+    const waitMs = this.#lastTermWithLeader === 0 ? delayMs : delayMs * slowdown();
+    const failedElections = Math.max(0, this.#term - this.#lastTermWithLeader - 1);
+    const extraMs = waitMs * (2 ** Math.min(failedElections, MAX_DOUBLINGS) - 1) + this.#graceMs;
     const fire = () => {
-      if (this.#isStopped) return;
       callback();
-      annotations.roleMayHaveChanged();
+      this.#recordStatus();
     };
     let cancel = host.after(waitMs, () => {
-      if (wasLeaderAtStart || this.role === 'leader' || extraMs === 0) fire();
+      if (this.#role === 'leader' || extraMs === 0) fire();
       else cancel = host.after(extraMs, fire);
     });
     return () => cancel();
   }
 
-  readonly #ask: Host['ask'] = (to, type, body, onAnswer) => {
-    if (this.#isStopped) return;
-    const { rpc, timeoutFactor } = this.#options;
-    const request = { what: type, ...body } as RequestOf<'vote' | 'append'>;
-    const onReply = ({ term, yes }: Messages['vote' | 'append'][1]) => {
-      if (this.#isStopped || !this.#isCredibleTerm(term)) return;
-      if (term <= this.term) this.#repliedAt.set(to, this.#now);
-      onAnswer({ term, yes });
-    };
-    // A message with too many entries would fail its schema, and the others would stop listening to this node.
-    if (request.what === 'append' && request.entries.length > MAX_ENTRIES) return;
-    if (type === 'vote') this.#becameCandidate(body.term);
-    rpc.ask(to, request, onReply, RPC_TIMEOUT_MS * timeoutFactor());
+  readonly #ask = <Type extends Rpc>(
+    to: NodeId,
+    type: Type,
+    request: Messages[Type][0],
+    onReply: (reply: Messages[Type][1]) => void,
+  ): void => {
+    this.#requestCount += 1;
+    const requestNumber = this.#requestCount;
+    this.#options.ask(to, type, request, (reply) => {
+      if (!this.#isCredibleTerm(reply.term)) return;
+      if (reply.term <= request.term) {
+        const highest = Math.max(requestNumber, this.#lastReplies.get(to)?.requestNumber ?? 0);
+        this.#lastReplies.set(to, { at: this.#now, requestNumber: highest });
+      }
+      onReply(reply);
+      this.#serveReads();
+      this.#recordStatus();
+    });
   };
 
-  #becameCandidate(term: number): void {
-    // A student's Raft may go on asking for votes when the election is decided.
-    if (term < this.term || (term === this.term && this.leader !== null)) return;
-    [this.role, this.leader] = ['candidate', null];
+  #setLeading(leads: boolean): void {
+    this.#pendingReads = [];
+    if (leads) {
+      this.#role = 'leader';
+      this.#leader = this.#self;
+      this.#lastTermWithLeader = this.#term;
+    } else if (this.#role === 'leader') {
+      this.#role = 'follower';
+      this.#leader = null;
+    }
+    this.#options.onLeadershipChange(leads);
+    // An empty entry of the new term commits all entries before it (section 8 of the paper).
+    if (leads && this.#persisted.log.length < MAX_LOG_LENGTH) this.propose('');
   }
 
   #applyEntry(index: number): void {
-    const { tree, annotations, onStopSign } = this.#options;
-    const entry = this.#persisted.log[index - 1];
-    // A student's Raft may be faulty, and skip an entry or apply one that it doesn't have.
-    if (entry === undefined || index !== this.lastApplied + 1)
-      throw new Error(
-        `It applied entry ${index}, but had ${this.#persisted.log.length} in its log, and ${this.lastApplied} applied.`,
-      );
-    const { term, command } = entry;
-    this.lastApplied = index;
-    const content = parseEntry(entry);
-    if (content !== null && 'operation' in content) {
-      const reply = tree.apply(content);
-      const key = `${command.client}/${command.number}`;
-      if (this.#replies.has(key)) this.#replies.set(key, reply);
-    }
-    const globalIndex = this.#entriesBefore + index;
-    annotations.add('committed', { index: globalIndex, term, digest: this.#digests[index - 1]! });
-    annotations.add('applied', { index: globalIndex, state: tree.digest });
-    if (content !== null && 'next' in content) onStopSign(content, term);
+    const { stateMachine } = this.#options;
+    // Raft only applies entries that it has saved.
+    const { term, command } = this.#persisted.log[index - 1]!;
+    this.#lastApplied = index;
+    stateMachine.apply(command.value);
+    this.#record('committed', { index, term, digest: this.#digests[index - 1]!, state: stateMachine.digest() });
   }
 
-  // The disk
+  // Reads
 
-  /**
-   * Reads the log, whose entries have the keys `e1`, `e2` and so on, and the vote.
-   *
-   * @param term the term that the configuration starts from, which counts if no vote is stored
-   */
-  #load(term: number): void {
-    const { disk } = this.#options.host;
-    const log: Entry[] = [];
-    // Further entries are of an earlier configuration. They get overwritten, because deleting a long log is too slow.
-    for (;;) {
-      const stored = disk.get(`e${log.length + 1}`) as unknown as StoredEntry | undefined;
-      if (stored?.configuration !== this.#configurationKey) break;
-      log.push(stored.entry);
-    }
-    const vote = (disk.get('vote') as Pick<Persisted, 'term' | 'votedFor'> | undefined) ?? { term, votedFor: null };
-    this.#recordLog(log, 0);
-    this.#persisted = { ...vote, log };
-    this.term = vote.term;
+  /** An AppendEntries without entries, which fits the start of any log. Its reply shows the follower's term. */
+  #sendHeartbeats(): void {
+    const heartbeat = { term: this.#term, prevIndex: 0, prevTerm: 0, entries: [], commit: 0 };
+    for (const id of this.#others) this.#ask(id, 'append', heartbeat, () => {});
   }
 
-  #persist({ term, votedFor, log }: Persisted): void {
-    const persisted = this.#persisted;
-    const { disk } = this.#options.host;
-    const firstDifference = log.findIndex((entry, i) => entry !== persisted.log[i]);
-    const start = firstDifference === -1 ? log.length : firstDifference;
-    // Only a student's Raft can fail these checks. It's stopped, and nothing is saved.
-    if (!this.#isCredibleTerm(term)) throw new Error(`It jumped from term ${this.term} to term ${term}.`);
-    if (!isWithinLimits({ term: term + MAX_TERM_JUMP, prevIndex: start, entries: log.slice(start) }))
-      throw new Error('It saved a log that is too long, or an entry that is too large or from a future term.');
-    if (start < this.lastApplied) this.#options.onDiverged();
-    for (let i = log.length; i < persisted.log.length; i++) disk.delete(`e${i + 1}`);
-    for (let i = start; i < log.length; i++)
-      disk.put(`e${i + 1}`, { configuration: this.#configurationKey, entry: log[i] as unknown as Json });
-    if (term !== persisted.term || votedFor !== persisted.votedFor) {
-      disk.put('vote', { term, votedFor });
-      if (votedFor !== null) this.#options.annotations.add('vote', { term, for: votedFor });
-    }
-    if (term !== persisted.term) [this.role, this.leader] = ['follower', null];
-    this.term = term;
-    this.#persisted = { term, votedFor, log: [...log] };
-    if (start < log.length || log.length < persisted.log.length) this.#recordLog(log, start);
+  #serveReads(): void {
+    const isReady = ({ requestCount, logLength }: PendingRead) =>
+      logLength <= this.#lastApplied && this.#hasQuorum(({ requestNumber }) => requestNumber > requestCount);
+    const firstWaiting = this.#pendingReads.findIndex((read) => !isReady(read));
+    const readyReads = this.#pendingReads.splice(0, firstWaiting === -1 ? Infinity : firstWaiting);
+    if (readyReads.length > 0 && this.#pendingReads.length > 0) this.#sendHeartbeats();
+    for (const { onReady } of readyReads) onReady();
+  }
+
+  // Periodic work, and the trace
+
+  /** Measures how late timers are, and notices when a leader has lost its quorum. */
+  #tick(): void {
+    this.#recordStatus();
+    const dueAt = this.#now + TICK_MS;
+    this.#options.host.after(TICK_MS, () => {
+      const lateMs = this.#now - dueAt;
+      this.#graceMs = Math.max(GRACE_DECAY * this.#graceMs, Math.min(MAX_GRACE_MS, LAG_FACTOR * lateMs));
+      this.#tick();
+    });
+  }
+
+  /** Records an event once this node's pending writes are on disk, since nobody should see what a crash could undo. */
+  #record(kind: string, detail: Detail): void {
+    const { host } = this.#options;
+    host.disk.whenDurable(() => host.record(kind, detail));
+  }
+
+  #recordStatus(): void {
+    const { role, leader, term } = this.status;
+    const status = `${role} ${leader} ${term}`;
+    if (status !== this.#recordedStatus) this.#record('role', { role, leader, term });
+    this.#recordedStatus = status;
   }
 
   /** Updates the digests from `log[start]` on, and records those entries in the trace: one event for each term. */
-  #recordLog(log: readonly Entry[], start: number): void {
-    this.#digests.length = start;
-    for (const { term, command } of log.slice(start))
-      this.#digests.push(checksumOf([this.#digests.at(-1) ?? 0, term, command.value]));
-    for (let from = start + 1, to = from; from <= log.length; from = to) {
-      const { term } = log[from - 1]!;
-      while (log[to - 1]?.term === term) to += 1;
-      const [first, last] = [from, to - 1].map((index) => this.#entriesBefore + index);
-      this.#options.annotations.add('log', { from: first!, to: last!, term, digest: this.#digests[to - 2]! });
+  #recordLog(start: number): void {
+    const { log } = this.#persisted;
+    const digests = this.#digests;
+    digests.length = start;
+    let from = start + 1;
+    for (const { term, command } of log.slice(start)) {
+      const digest = crc32(encodeBody([digests.at(-1) ?? 0, term, command.value]));
+      const to = digests.push(digest);
+      if (log[to]?.term === term) continue;
+      this.#record('log', { from, to, term, digest });
+      from = to + 1;
     }
   }
 }
 
-/** Whether these entries keep the log within its limits, and none is of a term after `term`. */
-function isWithinLimits({
-  term,
-  prevIndex,
-  entries,
-}: Pick<Messages['append'][0], 'term' | 'prevIndex' | 'entries'>): boolean {
-  const fits = (entry: Entry) => entry.term <= term && encodedBytes(entry) <= MAX_ENTRY_BYTES;
-  return prevIndex + entries.length <= MAX_LOG_LENGTH && entries.every(fits);
+/** Whether these entries keep the log within its limits, and each is of a term up to the request's. */
+function isWithinLimits({ term, prevIndex, entries }: Messages['append'][0]): boolean {
+  return (
+    prevIndex + entries.length <= MAX_LOG_LENGTH &&
+    entries.every((entry) => entry.term >= 1 && entry.term <= term && encodedBytes(entry) <= MAX_ENTRY_BYTES)
+  );
 }

@@ -1,10 +1,6 @@
-/**
- * Raft's roles, in a file of their own so that pages can import them without loading Raft. A learner follows the log,
- * but has no vote.
- */
+/** Raft's roles and its quorum, in a file of their own so that pages can import them without loading Raft. */
 
-export const ROLES = ['follower', 'candidate', 'leader', 'learner'] as const;
-export type RaftRole = (typeof ROLES)[number];
+export type RaftRole = 'follower' | 'candidate' | 'leader';
 
 /** Any two majorities have a member in common. */
 export const majorityOf = (memberCount: number): number => Math.floor(memberCount / 2) + 1;

@@ -29,8 +29,6 @@ export function titleOfChange(change: Exclude<RoomChange, { do: 'lesson' }>, bef
     // Sets some of the room's options, which the state calls `choices`.
     case 'choose':
       return titleOfOptions(change.choices, before.choices);
-    case 'refound':
-      return clipToLimit(`gives up the lost Raft group: ${mention(change.by.id)} founds a new one`);
     case 'restore':
       // An undo. `editedIn` is the version that the undone change made. If a student or a lab has changed the state
       // since, `before.title` describes that later change instead.
@@ -165,9 +163,6 @@ const OPTION_TITLES: {
   inTeams: ({ inTeams }) => (inTeams ? 'plays in teams' : 'plays as a whole class'),
   choiceTime: ({ choiceTime }) =>
     `gives ${{ usual: 'the usual', double: 'twice the', unlimited: 'unlimited' }[choiceTime]} time for choices`,
-  election: ({ election }) => (election === null ? 'elects nobody' : 'elects by Raft'),
-  electionSlowness: ({ electionSlowness: times }) =>
-    times === 1 ? 'lets elections go at full speed' : `slows elections down ${times} times`,
   raft: ({ raft }) => (raft === null ? 'runs our own Raft' : 'runs a student’s Raft'),
 };
 

@@ -1,4 +1,3 @@
-import { CAUSE } from '../../lesson/lab-kit/cause.ts';
 import { advanceScript, scriptOf, type RoundProgress } from '../../lesson/lab-kit/director.ts';
 import { isAbsence, isChoice, RELOAD } from '../../lesson/lab-kit/action.ts';
 import { pickRandom, CUE } from '../../lesson/lab-kit/choice.ts';
@@ -23,16 +22,14 @@ import {
   type LabNode,
   type Overrides,
 } from '../../lesson/lab-kit/lab-node.ts';
-import { uncheckedFieldsIn, detailOfReport, REPORT_KIND, type ReportedFields } from '../../lesson/lab-kit/report.ts';
 import type { NodeServices } from '../../lesson/lab-kit/services.ts';
-import type { ReconfigurableRaft } from '../../protocols/raft/reconfigurable-raft.ts';
-import { addRaftStore } from '../../protocols/store/client.ts';
+import { addRoundStores, type RoundStores } from '../../protocols/store/round-stores.ts';
 import { boardProtocolOf } from '../../protocols/board/board.ts';
 import type { BoardEngineName } from '../../protocols/merge/engine.ts';
 import { type EngineFactory, OUR_ENGINES_BY_NAME } from '../../protocols/merge/engines.ts';
 import { YjsEngine } from '../../protocols/merge/yjs/yjs-engine.ts';
 import { type AppliedRules, seenIn, storyOf, type TracedRound, type StoryBuilder } from '../../lesson/lab-kit/story.ts';
-import { DEFAULT_OPTIONS, isFullMesh } from '../../room/protocol-options.ts';
+import { DEFAULT_OPTIONS, isFullMesh, slowdownOf } from '../../room/protocol-options.ts';
 import type { Timeline } from '../../room/activity/timeline.ts';
 import { shuffled } from '../../node/runtime/shuffled.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
@@ -104,12 +101,6 @@ const REPORT_POLL_MS: Milliseconds = 2_000;
  */
 const CRASH_DELAY_MS: Milliseconds = 1_000;
 
-/**
- * In a lab that uses the tree, the class gets this long to elect a Raft leader. In reality, it does so while students
- * read the lab's question.
- */
-const ELECTION_HEAD_START_MS: Milliseconds = 3_000;
-
 /** With `hasUnevenLinks`, each link draws one of these extra delays, and draws again after `EXTRA_DELAY_PERIOD_MS`. */
 const EXTRA_DELAYS_MS: readonly Milliseconds[] = [0, 0, 100, 400, 1_200];
 const EXTRA_DELAY_PERIOD_MS: Milliseconds = 3_000;
@@ -124,10 +115,10 @@ const LEFT_AFTER_MS: Milliseconds = 5_000;
 const SLEEP_MS: Milliseconds = 4_000;
 
 /**
- * How `isBrief` saves time: Raft's timers are slower by `electionSlowness`, so it sends fewer heartbeats, and a lab
+ * How `isBrief` saves time: Raft's timers are slower by `raftSlowdown`, so it sends fewer heartbeats, and a lab
  * that uses the `simulator` service only gets `distinctRuns` different simulations.
  */
-const SHORT_CUTS = { electionSlowness: 1.5, distinctRuns: 20 };
+const SHORT_CUTS = { raftSlowdown: 1.5, distinctRuns: 20 };
 
 /** How long a student takes to press a button. 'Late' is longer than most protocols wait for a reply. */
 const CHOICE_DELAYS_MS = { 'at once': 100, late: 8_000 };
@@ -184,8 +175,6 @@ export interface RoundConditions extends SteeringOptions {
   readonly isBrief?: boolean;
   /** Some links are slow, and every few seconds it changes which ones. */
   readonly hasUnevenLinks?: boolean;
-  /** Makes the last node hostile: it reports what this returns instead of the truth. */
-  readonly forgeReport?: (reported: ReportedFields, self: NodeId) => ReportedFields;
   /** Adds an earlier round, and is called during it. Returns a node that the teacher then removes. */
   readonly duringEarlierRound?: (cluster: Cluster<LabNode>, round: Round) => NodeId;
   /** Called with every event of the trace, while the node that records it is still handling its message or timer. */
@@ -252,8 +241,6 @@ class SimulatedActivity {
   #round: Round | null = null;
   /** What the teacher's page knows of the round, from the reports that have reached it. */
   #roundState: RoundState | null = null;
-  /** The first node's Raft, which creates the cluster's first configuration. Null unless the lab uses the tree. */
-  #bootstrappingRaft: ReconfigurableRaft | null = null;
   /** By the student's `place` (their index among all players) and the question. */
   readonly #questions = new Map<string, AskedQuestion>();
   /** The newest reports, by node and kind. */
@@ -301,17 +288,13 @@ class SimulatedActivity {
         return labNode;
       },
     });
-    if (!this.#linksOnlyTeams) this.#cluster.linkAll();
-    // In a real class, the first node that needs the tree bootstraps Raft.
-    this.#cluster.members[0]!.node.dispatch(() => this.#bootstrappingRaft?.foundConfiguration());
+    if (!this.#isLargeClass) this.#cluster.linkAll();
   }
 
   play(): SimulatedRoundResult {
-    const lab = this.#lab;
     const cluster = this.#cluster;
     const allIds = cluster.members.map(({ id }) => id);
     const ids = shuffled(allIds, this.#random.fork('cast').next);
-    if (lab.uses?.tree) cluster.time.runFor(ELECTION_HEAD_START_MS);
     if (this.#conditions.hasPlayedBefore) {
       // Start a round, and abort it after one to four seconds.
       this.#beginRound(EARLIER_ROUND_NUMBER, [...ids].reverse());
@@ -410,24 +393,16 @@ class SimulatedActivity {
     const isLinked = this.#linksAmong(ids);
     const round = newRound(this.#lab, number, this.#settings, groups, secretRandom, isLinked);
     this.#round = recorded ? { ...round, secrets: recorded.secrets } : round;
-    if (this.#linksOnlyTeams) for (const group of groups) this.#linkGroup(group, isLinked);
+    if (this.#isLargeClass) for (const group of groups) this.#linkGroup(group, isLinked);
     this.#steering.beganAt = this.#cluster.time.now();
     this.#roundState = new RoundState(this.#lab, this.#round);
     this.#cluster.members.forEach((_member, index) => this.#sendAssignment(index));
   }
 
-  /** Whether the class is too large for a full mesh, and plays in teams. */
+  /** Whether the class is too large for a full mesh, and plays in teams. Only a team's nodes are linked then. */
   get #isLargeClass(): boolean {
     const { nodes, inTeams = false } = this.#conditions;
     return inTeams && !isFullMesh(nodes, DEFAULT_OPTIONS);
-  }
-
-  /**
-   * In a large class, only the nodes of a team are linked, unless the lab uses the tree: Raft needs links across the
-   * whole class.
-   */
-  get #linksOnlyTeams(): boolean {
-    return this.#isLargeClass && !this.#lab.uses?.tree;
   }
 
   /** The members of a group are all linked, unless that's a whole large class. Then it has the overlay's rings. */
@@ -505,34 +480,22 @@ class SimulatedActivity {
       this.#cluster.time.after(INNER_SIMULATION_MS, () => node.dispatch(() => onEnd(ending)));
     };
     return {
-      ...(tree && { tree: this.#addTree(node) }),
+      ...(tree && { stores: this.#addStores(node) }),
       ...(board && { board: this.#addBoard(node) }),
       ...(simulator && { simulator: simulate }),
     };
   }
 
-  /**
-   * A large class that uses the tree is a full mesh here, and each edit of the board would cross all of its links:
-   * 11,000 with 150 nodes. So its boards only sync within their teams, as they do in every other large simulated class.
-   */
   #addBoard(node: Node): NonNullable<NodeServices['board']> {
     // Every board runs last write wins and Netsplit's own CRDTs. A lab may ask for more merge algorithms.
     const names = new Set(['lww', 'crdt', ...(this.#lab.uses?.board?.extraMergeEngines ?? [])] as const);
-    const board = boardProtocolOf([...names].flatMap((name) => ENGINES[name] ?? []));
-    if (!this.#isLargeClass || this.#linksOnlyTeams) return node.add(board);
-    const teamOf = (id: NodeId) => this.#round?.groups.find((group) => group.includes(id)) ?? [];
-    return node.add({
-      ...board,
-      create: (host) =>
-        board.create({ ...host, neighbours: () => teamOf(host.self).filter((id) => host.neighbours().includes(id)) }),
-    });
+    return node.add(boardProtocolOf([...names].flatMap((name) => ENGINES[name] ?? [])));
   }
 
-  #addTree(node: Node): NonNullable<NodeServices['tree']> {
-    const { elections: raft, kv } = addRaftStore(node);
-    if (this.#conditions.isBrief) raft.setOptions({ election: null, electionSlowness: SHORT_CUTS.electionSlowness });
-    this.#bootstrappingRaft ??= raft;
-    return kv.retryingTree;
+  #addStores(node: Node): RoundStores {
+    const { nodes, isBrief } = this.#conditions;
+    const slowdown = Math.max(slowdownOf(nodes), isBrief ? SHORT_CUTS.raftSlowdown : 1);
+    return addRoundStores(node, () => slowdown);
   }
 
   /**
@@ -594,16 +557,7 @@ class SimulatedActivity {
   }
 
   #handleEvent(event: TraceEvent): void {
-    const { forgeReport, onEvent } = this.#conditions;
-    onEvent?.(event);
-    if (forgeReport && event.type === 'annotation' && event.kind === REPORT_KIND && event.node === this.#lastPlayer) {
-      // Besides the reported fields, `detail` names the round and the message that caused the report.
-      const { round = null, [CAUSE]: _cause, ...truth } = event.detail;
-      event = {
-        ...event,
-        detail: { ...detailOfReport(forgeReport(uncheckedFieldsIn(truth) ?? {}, event.node)), round },
-      };
-    }
+    this.#conditions.onEvent?.(event);
     // The hash and the story leave out the events of the services below the lab.
     if (!('protocol' in event) || event.protocol === this.#lab.name) {
       if (!this.#conditions.isBrief) this.#hash.addEvent(event);
@@ -656,11 +610,6 @@ class SimulatedActivity {
         this.#crashTriggers.delete(`${order.id} ${onceSent}`);
         time.after(CRASH_DELAY_MS, () => this.#executeOrder({ ...rest, forMs, keepDisk }));
       });
-  }
-
-  /** The last node of the last group. Special roles, such as coordinator, go to a group's first nodes. */
-  get #lastPlayer(): NodeId | undefined {
-    return this.#round?.groups.flat().at(-1);
   }
 
   /** Schedules the actions in which a student leaves or reloads the page, and the `sleeper`. */

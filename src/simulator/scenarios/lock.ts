@@ -1,15 +1,15 @@
 import type { Operation } from '../checkers/history.ts';
 import { LockInvariants } from '../checkers/lock-invariants.ts';
 import { type AcquireOutcome, type Lock, lockProtocol, type FencedWriteOutcome } from '../../protocols/store/lock.ts';
-import { addRaftStore, type RaftStore } from '../../protocols/store/client.ts';
+import { addStore, type Store } from '../../protocols/store/store.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Random } from '../../node/runtime/random.ts';
 import type { ScenarioRun, Scenario, Violation } from './scenario.ts';
-import { bootstrapIfNeeded } from './raft-clients.ts';
 
 /** A node with locks, and its only client, which remembers every token that it ever had. */
-export interface LockNode extends RaftStore {
+export interface LockNode {
+  readonly store: Store;
   readonly lock: Lock;
   /** The fencing tokens that this incarnation has had, by the lock's name. */
   readonly tokens: Map<string, number[]>;
@@ -66,15 +66,12 @@ export const lockScenario: Scenario<LockNode, FencedWrite> = {
   // These invariants are checked at every event of the trace.
   watch: () => new LockInvariants(),
 
-  protocols(node) {
-    const raftStore = addRaftStore(node);
-    // `kv` is the client of the replicated key-value store, and `elections` the node's Raft.
-    const lock = node.add(lockProtocol(raftStore.kv, raftStore.elections));
-    return { ...raftStore, lock, tokens: new Map(LOCK_NAMES.map((name) => [name, []])) };
+  protocols(node, _incarnation, _index, _optionsRandom, _links, ids) {
+    const store = addStore(node, ids);
+    return { store, lock: node.add(lockProtocol(store)), tokens: new Map(LOCK_NAMES.map((name) => [name, []])) };
   },
 
   operate(run, index) {
-    bootstrapIfNeeded(run.cluster, index);
     const { random } = run;
     const name = LOCK_NAMES[random.below(LOCK_NAMES.length)]!;
     const draw = random.next();
@@ -87,7 +84,6 @@ export const lockScenario: Scenario<LockNode, FencedWrite> = {
   healed(run) {
     // Run the callbacks that are due now, which tell nodes that their links have reopened.
     run.cluster.time.runFor(0);
-    bootstrapIfNeeded(run.cluster, /* index */ 0);
     run.cluster.members.forEach((_, index) => acquireFinalLock(run, index));
   },
 

@@ -1,8 +1,9 @@
 import type { Operation } from '../checkers/history.ts';
 import type { CellAction } from '../checkers/models.ts';
 import type { Node } from '../../node/runtime/node.ts';
-import type { KvOutcome } from '../../protocols/store/commands.ts';
-import { addRaftStore, type RaftStore } from '../../protocols/store/client.ts';
+import type { Outcome, StoreOperation } from '../../protocols/store/commands.ts';
+import { entryIn } from '../../protocols/store/client.ts';
+import { addStore, type Store } from '../../protocols/store/store.ts';
 import type { Incarnation, NodeId } from '../../node/vocabulary.ts';
 import type { Random } from '../../node/runtime/random.ts';
 import type { ScenarioRun } from './scenario.ts';
@@ -42,7 +43,7 @@ export function sendAndRecord(
   { history, cluster }: RaftScenarioRun,
   index: number,
   action: CellAction,
-  onEnd: (outcome: KvOutcome) => void,
+  onEnd: (outcome: Outcome) => void,
 ): void {
   const { protocols: client } = cluster.members[index]!;
   const process = `${client.clientName}.${client.unknownOutcomeCount}`;
@@ -50,7 +51,7 @@ export function sendAndRecord(
   const pending: Operation<CellAction> = { ...call, outcome: 'unknown', returnedAt: Infinity };
   history.push(pending);
   client.isWaiting = true;
-  sendCommand(client, action, (outcome) => {
+  client.store.client.execute(operationOf(action), (outcome) => {
     client.isWaiting = false;
     const historyIndex = history.indexOf(pending);
     const completion = toCompletion(action, outcome);
@@ -62,17 +63,17 @@ export function sendAndRecord(
   });
 }
 
-function sendCommand({ kv }: RaftScenarioNode, action: CellAction, onEnd: (outcome: KvOutcome) => void): void {
-  const { key } = action;
+function operationOf(action: CellAction): StoreOperation {
+  const path = `/${action.key}`;
   switch (action.kind) {
     case 'read':
-      return kv.get(key, onEnd);
+      return { kind: 'read', path };
     case 'write':
-      return kv.put(key, action.value, onEnd);
+      return { kind: 'put', path, value: action.value };
     case 'cas':
-      return kv.cas(key, action.from === MISSING_VALUE ? null : action.from, action.to, onEnd);
+      return { kind: 'put', path, value: action.to, from: action.from === MISSING_VALUE ? null : action.from };
     case 'delete':
-      return kv.delete(key, onEnd);
+      return { kind: 'put', path, value: null };
     case 'append':
       throw new Error('the store appends nothing');
   }
@@ -84,11 +85,11 @@ type Completion = Pick<Operation<CellAction>, 'action' | 'outcome'>;
  * Translates the store's outcome for the history. Null if it's unknown. 'no-match' means that a compare-and-set saw
  * another value. A command that no leader accepted had 'no effect', and is left out of the history.
  */
-function toCompletion(action: CellAction, outcome: KvOutcome): Completion | 'no effect' | null {
+function toCompletion(action: CellAction, outcome: Outcome): Completion | 'no effect' | null {
   if ('unknown' in outcome) return null;
   if (!outcome.ok) return outcome.reason === 'no-match' ? { action, outcome: 'fail' } : 'no effect';
   if (action.kind !== 'read') return { action, outcome: 'ok' };
-  return { action: { ...action, value: (outcome.value ?? MISSING_VALUE) as string }, outcome: 'ok' };
+  return { action: { ...action, value: (entryIn(outcome)?.value ?? MISSING_VALUE) as string }, outcome: 'ok' };
 }
 
 function rememberValue({ lastValues }: RaftScenarioNode, { action, outcome }: Completion): void {
@@ -99,7 +100,8 @@ function rememberValue({ lastValues }: RaftScenarioNode, { action, outcome }: Co
 }
 
 /** A node that takes part in Raft, and its only client, which sends one command at a time. */
-export interface RaftScenarioNode extends RaftStore {
+export interface RaftScenarioNode {
+  readonly store: Store;
   /**
    * With `unknownOutcomeCount`, this makes the client's process name in the history. As in Jepsen, a client gets a new
    * one after a command whose outcome stays unknown.
@@ -108,36 +110,21 @@ export interface RaftScenarioNode extends RaftStore {
   unknownOutcomeCount: number;
   /** Whether a command of this client hasn't ended yet. */
   isWaiting: boolean;
-  /** Nodes that this node's failure detector has declared dead, rightly or not. */
-  readonly declaredDead: Set<NodeId>;
   /** The last value of each key that the client knows, for its next compare-and-set. */
   readonly lastValues: Map<string, string>;
 }
 
-export function addRaftClient(node: Node, incarnation: Incarnation, index: number): RaftScenarioNode {
-  const raftStore = addRaftStore(node);
-  const declaredDead = new Set<NodeId>();
-  raftStore.elections.isDead = (id) => declaredDead.has(id);
+export function addRaftClient(
+  node: Node,
+  incarnation: Incarnation,
+  index: number,
+  ids: readonly NodeId[],
+): RaftScenarioNode {
   return {
-    ...raftStore,
-    declaredDead,
+    store: addStore(node, ids),
     clientName: `${index}.${incarnation}`,
     unknownOutcomeCount: 0,
     isWaiting: false,
     lastValues: new Map(),
   };
-}
-
-interface RaftCluster {
-  readonly members: readonly {
-    readonly node: Node;
-    readonly protocols: Pick<RaftStore, 'elections'>;
-  }[];
-}
-
-/** Lets the node at `index` create the first configuration, unless some node's Raft (`elections`) has one already. */
-export function bootstrapIfNeeded({ members }: RaftCluster, index: number): void {
-  if (members.some(({ protocols }) => protocols.elections.configuration !== null)) return;
-  const { node, protocols } = members[index]!;
-  node.step(() => protocols.elections.foundConfiguration());
 }

@@ -1,16 +1,15 @@
 import type { History } from '../checkers/history.ts';
 import { checkLinearizability, explain } from '../checkers/linearizability.ts';
 import { type CellAction, keyValueModel } from '../checkers/models.ts';
-import { RaftInvariants } from '../../protocols/raft/invariants.ts';
+import { RaftInvariants } from '../checkers/raft-invariants.ts';
 import { KEY_VALUE_VOCABULARY, writeHistory } from '../checkers/history-format.ts';
-import { nodeIdIn } from '../../protocols/raft/messages.ts';
+import { majorityOf } from '../../protocols/raft/roles.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Scenario, Violation } from './scenario.ts';
 import {
   sendAndRecord,
   drawAction,
-  bootstrapIfNeeded,
   addRaftClient,
   type RaftScenarioNode,
   type RaftScenarioRun,
@@ -19,18 +18,8 @@ import {
 /** How many commands a client sends in a row, so that clients overlap and faults hit unfinished commands. */
 const COMMANDS_IN_A_ROW = 8;
 
-/** The probability that an operation also makes a node ask to lead. */
-const ELECT_SHARE = 0.08;
-
-/** The probability that an operation also tries to restart a node without a vote, with an empty disk. */
-const WIPE_SHARE = 0.15;
-
-/** The probability that an operation also changes a failure detector's verdict, rightly or wrongly. */
-const FLIP_VERDICT_SHARE = 0.3;
-
-/** How long a node that `wipeLearner` crashes stays down: long enough for the leader to notice. */
-const MIN_DOWN_MS: Milliseconds = 2_000;
-const MAX_DOWN_MS: Milliseconds = 6_000;
+/** The probability that an operation also restarts a node with amnesia, if a majority of voters would be left. */
+const WIPE_SHARE = 0.03;
 
 /** The values that clients write after the faults begin with this. */
 const FINAL_VALUE_PREFIX = 'final';
@@ -40,9 +29,8 @@ const finishedNodesByCluster = new WeakMap<Cluster<RaftScenarioNode>, Set<number
 
 /**
  * A simulation test of a key-value store on a Raft log, with a client on every node. All results must be linearizable,
- * and Raft's invariants must hold, even if nodes without a vote lose their disks, and others ask to lead. Faults and
- * operations last `safetyMs`. Then the faults heal, and within `livenessMs` all clients must get results, and all nodes
- * must have the same state.
+ * and Raft's invariants must hold, even if a node loses its disk. Faults and operations last `safetyMs`. Then the faults
+ * heal, and within `livenessMs` all clients must get results, and all voters must have the same state.
  */
 export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
   name: 'raft',
@@ -55,14 +43,10 @@ export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
 
   watch: () => new RaftInvariants(),
 
-  protocols: addRaftClient,
+  protocols: (node, incarnation, index, _optionsRandom, _links, ids) => addRaftClient(node, incarnation, index, ids),
 
   operate(run, index, value) {
-    bootstrapIfNeeded(run.cluster, index);
-    const { random } = run;
-    if (random.next() < ELECT_SHARE) requestElection(run);
-    if (random.next() < WIPE_SHARE) wipeLearner(run);
-    if (random.next() < FLIP_VERDICT_SHARE) flipVerdict(run);
+    if (run.random.next() < WIPE_SHARE) wipeLastNode(run);
     const { protocols, isRunning } = run.cluster.members[index]!;
     if (isRunning && !protocols.isWaiting) sendInSequence(run, index, value, COMMANDS_IN_A_ROW);
   },
@@ -71,7 +55,6 @@ export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
   healed(run) {
     // Run the callbacks that are due now, which tell nodes that their links have reopened.
     run.cluster.time.runFor(0);
-    bootstrapIfNeeded(run.cluster, /* index */ 0);
     finishedNodesByCluster.set(run.cluster, new Set());
     run.cluster.members.forEach((_, index) => writeFinalValue(run, index, /* attempt */ 0));
   },
@@ -90,37 +73,13 @@ export const raftScenario: Scenario<RaftScenarioNode, CellAction> = {
   },
 };
 
-/**
- * Makes a random node ask to become the leader, as the console's `elect` does. `elections` is a node's Raft. A node
- * that knows of no leader is skipped, because it would bootstrap a new Raft cluster instead.
- */
-function requestElection({ cluster: { members }, random }: RaftScenarioRun): void {
-  const { node, protocols, isRunning } = members[random.below(members.length)]!;
-  if (isRunning && protocols.elections.leader !== null) node.step(() => protocols.elections.elect());
-}
-
-/** One node declares another dead, or takes that back. */
-function flipVerdict({ cluster: { members }, random }: RaftScenarioRun): void {
-  const { declaredDead } = members[random.below(members.length)]!.protocols;
-  const { id } = members[random.below(members.length)]!;
-  if (!declaredDead.delete(id)) declaredDead.add(id);
-}
-
-/**
- * Crashes a learner, which is a node without a vote, and restarts it with an empty disk. A voter must keep its disk,
- * which holds its votes and its log. A learner may still become a voter shortly after its crash, so whether to wipe its
- * disk is only decided when it restarts.
- */
-function wipeLearner({ cluster, random }: RaftScenarioRun): void {
-  const { members, time } = cluster;
-  const index = random.below(members.length);
-  const { id, isRunning } = members[index]!;
-  const downMs = MIN_DOWN_MS + random.below(MAX_DOWN_MS - MIN_DOWN_MS);
-  const isVoter = () =>
-    members.some(({ protocols }) => protocols.elections.configuration?.members.map(nodeIdIn).includes(id));
-  if (!isRunning || isVoter()) return;
-  members[index]!.crash();
-  time.after(downMs, () => cluster.restart(index, /* keepDisk */ isVoter()));
+/** It's always the same node, because it abstains from then on. */
+function wipeLastNode({ cluster }: RaftScenarioRun): void {
+  const index = cluster.members.length - 1;
+  const member = cluster.members[index]!;
+  if (index < majorityOf(cluster.members.length) || !member.isRunning) return;
+  member.crash();
+  cluster.restart(index, /* keepDisk */ false);
 }
 
 function sendInSequence(run: RaftScenarioRun, index: number, value: number, remaining: number): void {
@@ -138,12 +97,13 @@ function writeFinalValue(run: RaftScenarioRun, index: number, attempt: number): 
   });
 }
 
-/** At the end of a run, every node must have applied the same commands. */
+/** At the end of a run, every voter must have applied the same commands. */
 function stateDifferences({ cluster }: RaftScenarioRun): readonly Violation[] {
-  const digests = cluster.members.map(({ protocols }) => protocols.kv.stateMachine.digest);
+  const digests = cluster.members.map(({ protocols }) => protocols.store.tree.digest);
+  const abstains = (index: number) => cluster.members[index]!.protocols.store.abstains;
   const rule = 'after the faults all nodes know the same';
   return digests.flatMap((digest, index) =>
-    digest === digests[0] ? [] : [{ rule, text: `nodes 0 and ${index} differ` }],
+    digest === digests[0] || abstains(index) ? [] : [{ rule, text: `nodes 0 and ${index} differ` }],
   );
 }
 

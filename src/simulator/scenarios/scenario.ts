@@ -71,8 +71,16 @@ export interface Scenario<Protocols, Action = ClientAction> {
    *
    * @param optionsRandom gives the same numbers at every call, to draw options that all nodes share
    * @param links lets the node choose its own links
+   * @param ids those of all nodes, by index
    */
-  protocols(node: Node, incarnation: Incarnation, index: number, optionsRandom: Random, links: LinkControl): Protocols;
+  protocols(
+    node: Node,
+    incarnation: Incarnation,
+    index: number,
+    optionsRandom: Random,
+    links: LinkControl,
+    ids: readonly NodeId[],
+  ): Protocols;
 
   /** Starts one operation of a client at node `index`, which is up. `value` is unique. */
   operate(run: ScenarioRun<Protocols, Action>, index: number, value: number): void;

@@ -80,8 +80,8 @@ export function simulate<Protocols, Action>(
   const cluster = new Cluster<Protocols>({
     nodes: nodeCount,
     seed: `${scenario.name} ${nodeCount} ${seed} cluster`,
-    protocols: (node, incarnation, index, links) =>
-      scenario.protocols(node, incarnation, index, rootRandom.fork('setting'), links),
+    protocols: (node, incarnation, index, links, ids) =>
+      scenario.protocols(node, incarnation, index, rootRandom.fork('setting'), links, ids),
     delay: (_from, _to, lane) => {
       // A delay of Infinity loses the message. Only datagrams are lost, because the stream lane is reliable.
       const [isLost, delayFraction] = [networkRandom.next() < swarm.datagramLoss, networkRandom.next()];

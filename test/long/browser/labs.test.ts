@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { ANSWERS } from '#src/course/labs/sleeping-holder/facts.ts';
 import type { MessageAction } from '#src/lesson/lab-kit/action.ts';
 import type { WhatIfResult } from '#src/simulator/what-if/what-if.ts';
 import { Classroom, fullMesh, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
@@ -37,19 +38,8 @@ describe('a lock and ‘What if?’, with two tabs and three simulated students'
   afterAll(() => classroom?.close());
 
   step('a holder that slept finds its write refused by its token', async () => {
-    const [holder, other] = nodes as [Student, Student];
-    const take = (student: Student, leaseMs: number) =>
-      student.run(({ lock }, leaseMs) => lock.acquire('file', { leaseMs, waitMs: 60_000 }), leaseMs);
-    await take(holder, 1_000);
-    await holder.call('pause', 4_000);
-    expect(await take(other, 60_000)).toMatchObject({ ok: true, token: 2 });
-    await other.run(({ lock }) => lock.write('file', 2, 'in time'));
-    await holder.is('joined');
-    expect(await holder.run(({ lock }) => lock.write('file', 1, 'late'))).toMatchObject({
-      ok: false,
-      reason: 'stale-token',
-      unchecked: { ok: true },
-    });
+    const { outcome, broken } = await playLab(teacher, nodes.slice(0, TABS), 'sleeping-holder');
+    expect([outcome, broken]).toEqual([ANSWERS.depends, []]);
   });
 
   step('no page has complained', async () => {

@@ -1,17 +1,9 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { ANSWERS } from '#src/course/labs/the-last-seat/facts.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { causalOrder } from '../../support/traces/causal-order.ts';
 import { Classroom, fullMesh, idsOf, withoutFrames, type Student } from '../../support/tabs/classroom.ts';
-import {
-  allVote,
-  doubleVotes,
-  electionStateOf,
-  get,
-  leaderAmong,
-  put,
-  type GivenVote,
-  untilDone,
-} from '../../support/tabs/store-tabs.ts';
+import { playLab } from '../../support/tabs/played-lab.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { waitForRoomState, Teacher } from '../../support/tabs/teacher.ts';
 import { until } from '../../support/until.ts';
@@ -23,9 +15,6 @@ const TABS = 3;
 const SIMULATED_COUNT = 3;
 const CLASS = TABS + SIMULATED_COUNT;
 
-/** In each direction. Votes take so long that several nodes become candidates at once. */
-const SLOW_MS = 150;
-
 describe('a lesson of three tabs, three simulated students and a teacher', () => {
   let classroom: Classroom;
   let teacher: Teacher;
@@ -33,7 +22,6 @@ describe('a lesson of three tabs, three simulated students and a teacher', () =>
   let ids: NodeId[];
   /** The ids of all broadcasts in this lesson. */
   const said: string[] = [];
-  const votes = new Map<Student, GivenVote[]>();
   const step = orderedSteps();
 
   beforeAll(async () => {
@@ -49,7 +37,6 @@ describe('a lesson of three tabs, three simulated students and a teacher', () =>
   afterAll(() => classroom?.close());
 
   const at = (places: readonly number[]) => places.map((place) => nodes[place]!);
-  const but = (...places: number[]) => [...nodes.keys()].filter((place) => !places.includes(place));
 
   step('all are linked to all, know by which way and how far, and the teacher watches each', async () => {
     await fullMesh(nodes);
@@ -96,57 +83,12 @@ describe('a lesson of three tabs, three simulated students and a teacher', () =>
     await nothingTwice();
   });
 
-  step('Raft: cut off with one other, the leader steps down; the others commit', async () => {
-    await nodes[0]!.run((net) => net.election.use('raft'));
-    const roles = await allVote(nodes);
-    const leader = ids.indexOf(await leaderAmong(nodes));
-    // A node that most others declared dead can write again once they have heard from it.
-    await untilDone(() => put(nodes[leader]!, 'colour', 'green'));
-    const voters = [...nodes.keys()].filter((place) => roles[place] !== 'learner');
-    const few = [leader, ...voters.filter((place) => place !== leader).slice(0, (voters.length - 3) / 2)];
-    const many = but(...few);
-    const since = await split([many, few], 'cut');
-    const [among, alone] = [nodes[many[0]!]!, nodes[leader]!];
-    const asked = put(alone, 'colour', 'red');
-    expect(many.map((place) => ids[place])).toContain(await leaderAmong(at(many)));
-    expect(await put(among, 'colour', 'blue')).toEqual({ ok: true });
-    const late = await asked;
-    expect(late).not.toEqual({ ok: true });
-    expect((await electionStateOf(alone)).role).not.toBe('leader');
-    expect(await crossings([many, few], since)).toEqual([]);
-    await keepVotes();
-
-    await heal();
-    await leaderAmong(nodes);
-    // A node that was declared dead can't read until a majority has heard from it.
-    const seen = await Promise.all(nodes.map((node) => untilDone(() => get(node, 'colour'))));
-    // A write without an answer may still have been committed, but then everybody has it.
-    expect(seen).toEqual(seen.map(() => seen[0]));
-    if (!('unknown' in late)) expect(seen[0]).toEqual({ ok: true, value: 'blue' });
+  step('a lab on the store: both sides of a partition book the last seat, and Raft sells it once', async () => {
+    const { outcome, broken } = await playLab(teacher, nodes.slice(0, TABS), 'the-last-seat');
+    expect([outcome, broken]).toEqual([ANSWERS.several, ['The boards sell the seat at most once']]);
+    for (const node of nodes) expect((await node.call('metrics'))['raft']).toBeDefined();
+    await teacher.callConsole('close', []);
   });
-
-  step(
-    'the leader dies on slow links: nobody votes twice in a term, and nothing that was answered is lost',
-    async () => {
-      await allVote(nodes);
-      const leader = ids.indexOf(await leaderAmong(nodes));
-      expect(await put(nodes[leader]!, 'kept', 'yes')).toEqual({ ok: true });
-      const ways = ids.flatMap((from) => ids.flatMap((to) => (to === from ? [] : [{ from, to, latencyMs: SLOW_MS }])));
-      await waitForRoomState(nodes, (await teacher.order('links', ways)).version);
-      const rest = at(but(leader));
-      if (leader < TABS) await (await classroom.prepareKill(nodes[leader]!))();
-      else await nodes[leader]!.call('crash');
-      await leaderAmong(rest);
-      nodes.splice(leader, 1);
-      await heal();
-      expect(await leaderAmong(rest)).not.toBe(ids[leader]);
-      for (const node of rest) expect(await get(node, 'kept')).toEqual({ ok: true, value: 'yes' });
-      await keepVotes();
-      const given = [...votes.values()];
-      expect(given.flat().length).toBeGreaterThan(nodes.length / 2);
-      expect(given.flatMap(doubleVotes)).toEqual([]);
-    },
-  );
 
   step('the recording of it all is saved, and shows again who was parted from whom', async () => {
     const living = await idsOf(nodes);
@@ -222,17 +164,5 @@ describe('a lesson of three tabs, three simulated students and a teacher', () =>
       }),
     );
     return found.flat();
-  }
-
-  /** A trace drops events that are older than some minutes. */
-  async function keepVotes(): Promise<void> {
-    for (const node of nodes) {
-      const given = await node.run((net) =>
-        net
-          .trace({ limit: 100_000 })
-          .flatMap((event) => (event.type === 'note' && event.kind === 'vote' ? [event.detail] : [])),
-      );
-      votes.set(node, [...(votes.get(node) ?? []), ...(given as unknown as GivenVote[])]);
-    }
   }
 });

@@ -18,15 +18,13 @@ export const setBackAndCutOff: Check = {
     const cluster = tracedCluster({
       nodes: 3,
       seed: 1,
-      protocols: (node, incarnation, index, links) =>
-        lockScenario.protocols(node, incarnation, index, new Random(1), links),
+      protocols: (node, incarnation, index, links, ids) =>
+        lockScenario.protocols(node, incarnation, index, new Random(1), links, ids),
       delay: () => 5,
       maxWriteMs: 5,
     });
-    const [founder] = cluster.members;
-    founder!.node.step(() => founder!.protocols.elections.foundConfiguration());
     cluster.time.runFor(SETTLED_MS);
-    const holder = cluster.members.find(({ protocols }) => protocols.elections.state().role !== 'leader')!;
+    const holder = cluster.members.find(({ protocols }) => protocols.store.raft.status.role !== 'leader')!;
     const other = cluster.members.find((machine) => machine !== holder)!;
     for (const { node, protocols } of [holder, other]) {
       node.step(() => protocols.lock.acquire('door', { leaseMs: LEASE_MS, waitMs: SETTLED_MS }, () => {}));

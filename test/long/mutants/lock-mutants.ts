@@ -20,13 +20,13 @@ export const LOCK_MUTANTS: readonly Mutant[] = [
       caughtBy: setBackAndCutOff,
       withFaultsOff: 'missed',
     },
-    'return this.host.monotonic();',
-    'return this.host.wallClock();',
+    'return this.#host.monotonic();',
+    'return this.#host.wallClock();',
   ),
   /** A new holder gets the token of one that has gone. */
   textMutant(
     { name: 'lock-gives-tokens-again', module: 'protocols/store/tree.ts', caughtBy: lock, withFaultsOff: 'caught' },
-    'numberedPath(operation.path, parent.numbers)',
-    'numberedPath(operation.path, this.childrenOf(parentPath).length)',
+    'numberedPath(requestedPath, parent.nextNumber)',
+    'numberedPath(requestedPath, this.childrenOf(parentPath).length)',
   ),
 ];

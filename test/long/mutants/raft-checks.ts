@@ -32,51 +32,37 @@ export const olderTermCommitted: Check = {
   },
 };
 
-/** A member follows others to a new configuration, and then back. It has forgotten its votes, so it may not vote again. */
-export const memberThatReturns: Check = {
-  name: 'a member that leaves its configuration and comes back',
+/** A member loses its disk, after it has confirmed a write together with the leader. Then the leader is cut off. */
+export const majorityWithAmnesia: Check = {
+  name: 'a majority that needs a member with amnesia',
   async finds(faults) {
-    const { at, idOf, split, step } = await import('../../support/simulated/clusters.ts');
-    const { storeCluster } = await import('../../support/simulated/store-cluster.ts');
-    const { FOLLOW_ANYBODY_AFTER_MS } = await import('#src/protocols/raft/catch-up.ts');
-    const { withHash } = await import('#src/protocols/raft/configuration.ts');
+    const { reload, split } = await import('../../support/simulated/clusters.ts');
+    const { get, leaderOf, put, storeCluster } = await import('../../support/simulated/store-cluster.ts');
     const cluster = storeCluster({ nodes: 3 });
-    const old = at(cluster, 2).elections.configuration!;
-    const by = { id: idOf(cluster, 1), incarnation: 1 };
-    const other = withHash({ ...old, by, epoch: old.epoch + 100, lineage: 'another', members: [`${by.id}.1`] });
-    const follow = (next: typeof old) => {
-      for (const index of [0, 1])
-        step(cluster, 2, ({ elections }) =>
-          elections.receive(idOf(cluster, index), {
-            type: 'begin',
-            configuration: next,
-            diskIncarnation: 1,
-            incarnation: 1,
-            mayStop: false,
-            next,
-          }),
-        );
-    };
-    split(cluster, [2]);
-    cluster.time.runFor(2 * FOLLOW_ANYBODY_AFTER_MS);
-    if (faults) follow(other);
-    follow(old);
-    const { elections } = at(cluster, 2);
-    return faults && elections.configuration!.hash === old.hash && elections.state().role !== 'learner';
+    const leader = leaderOf(cluster)!;
+    const [forgetful, behind] = [(leader + 1) % 3, (leader + 2) % 3];
+    split(cluster, [behind]);
+    put(cluster, leader, 'x', 1);
+    split(cluster, [leader]);
+    reload(cluster, forgetful, /* keepDisk */ !faults);
+    const outcome = get(cluster, behind, 'x')!;
+    return 'value' in outcome && outcome.value !== 1;
   },
 };
 
-/** A client gets no reply, and retries its command after the next configuration has begun with a snapshot. */
-export const retryInTheNextGroup: Check = {
-  name: 'a command that is retried in the next configuration',
+/** A client gets no reply and retries, so that its command is in the log twice. */
+export const retriedCommand: Check = {
+  name: 'a command that is in the log twice',
   async finds(faults) {
     const { Tree } = await import('#src/protocols/store/tree.ts');
-    const operation = { kind: 'create', path: '/n-', value: null, numbered: true, owner: null, leaseMs: 0 } as const;
-    const command = { client: 'c', number: 1, operation };
-    const [tree, next] = [new Tree(), new Tree()];
+    const command = {
+      client: 'c',
+      number: 1,
+      operation: { kind: 'create', path: '/n-', numbered: true, leaseMs: null },
+    } as const;
+    const tree = new Tree();
     tree.apply(command);
-    next.restore(tree.snapshot());
-    if (faults) next.apply(command);
-    return next.childrenOf('/').length > 1;
+    if (faults) tree.apply(command);
+    return tree.childrenOf('/').length > 1;
   },
 };

@@ -1,13 +1,13 @@
 import { scenario } from './checks.ts';
 import { textMutant, type Mutant } from './mutant.ts';
-import { memberThatReturns, olderTermCommitted, retryInTheNextGroup, voteOverACrash } from './raft-checks.ts';
+import { majorityWithAmnesia, olderTermCommitted, retriedCommand, voteOverACrash } from './raft-checks.ts';
 
 /** Each run is long and has many events. */
 const raft = scenario('raft', { seeds: 100, sample: 2 });
 
 const module = 'protocols/raft/election-and-replication.ts';
 
-/** Each breaks one of the paper's safety rules, or one of those that let groups follow each other. */
+/** Each breaks one of the paper's safety rules, or one of the store's. */
 export const RAFT_MUTANTS: readonly Mutant[] = [
   /** Votes are only in memory, so a crash forgets them. */
   textMutant(
@@ -29,7 +29,7 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
   ),
   /** A follower removes everything after a message's position, even if the message is old. */
   textMutant(
-    { name: 'raft-truncates-for-old-messages', module, caughtBy: raft, withFaultsOff: 'missed' },
+    { name: 'raft-truncates-for-old-messages', module, caughtBy: raft, withFaultsOff: 'caught' },
     'if (termAt(index) !== entry.term) log.splice',
     'log.splice',
   ),
@@ -39,26 +39,26 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
     'longestFirst[Math.floor(group.length / 2)]',
     'longestFirst[Math.max(0, Math.floor(group.length / 2) - 1)]',
   ),
-  /** The next configuration doesn't know which commands have been executed, so a retried one takes effect again. */
+  /** The tree doesn't remember which commands have been executed, so a retried one takes effect again. */
   textMutant(
     {
       name: 'store-forgets-its-clients',
       module: 'protocols/store/tree.ts',
-      caughtBy: retryInTheNextGroup,
+      caughtBy: retriedCommand,
       withFaultsOff: 'missed',
     },
-    'clients: [...clients]',
-    'clients: []',
+    'if (isOfClient) this.#lastReplies.set(client, { number, reply });',
+    '',
   ),
-  /** A member that comes back to a configuration has forgotten its votes there, and votes again. */
+  /** A member that has lost its disk votes again. */
   textMutant(
     {
-      name: 'group-votes-after-its-return',
-      module: 'protocols/raft/reconfigurable-raft.ts',
-      caughtBy: memberThatReturns,
+      name: 'store-votes-with-amnesia',
+      module: 'protocols/store/store.ts',
+      caughtBy: majorityWithAmnesia,
       withFaultsOff: 'missed',
     },
-    '&& !hasLeft',
-    '',
+    'if (this.#options.hasAmnesia)',
+    'if (false)',
   ),
 ];

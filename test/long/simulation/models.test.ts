@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { ALGORITHMS, DELAYS, FAILURES, isLive, isSafe, type Assumptions } from '#src/lesson/lab-kit/system-models.ts';
@@ -18,9 +17,6 @@ const isSeldom = ({ algorithm, failures }: Assumptions) =>
 
 /** Only a liar that stays silent would block it for ever. Ours changes values, and retries get past it. */
 const needsSilence = ({ algorithm, failures }: Assumptions) => algorithm === 'Two-phase commit' && failures === 'lie';
-
-/** Theory assumes that the lock's service answers in bounded time. Here, three split votes of Raft outlast the lease. */
-const OUTLASTED_LEASE = { algorithm: 'Lock without tokens', delays: 'bounded', failures: 'stop', run: 71 };
 
 /** The first run that broke a guarantee or never finished. */
 const firstBad = (assumed: Assumptions, runs: number) =>
@@ -43,8 +39,7 @@ describe.each(ALGORITHMS)('pick-your-model with %s', (algorithm) => {
     for (const assumed of cells.filter((assumed) => isSafe(assumed) || isLive(assumed)))
       for (let run = 1; run <= tries(2, TOTAL_RUNS); run++) {
         const { unsafeAt, doneAt } = runOf(assumed, run);
-        const isException = isDeepStrictEqual({ ...assumed, run }, OUTLASTED_LEASE);
-        if (isSafe(assumed)) expect([assumed, run, unsafeAt !== null]).toEqual([assumed, run, isException]);
+        if (isSafe(assumed)) expect([assumed, run, unsafeAt !== null]).toEqual([assumed, run, false]);
         if (isLive(assumed)) expect([assumed, doneAt]).not.toEqual([assumed, null]);
       }
   });

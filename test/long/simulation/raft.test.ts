@@ -15,7 +15,7 @@ test('clients of a store on a log meet every command and every outcome, and all 
       const watcher = raftScenario.watch!();
       return {
         add(event) {
-          if (event.type === 'annotation' && event.protocol === 'election') recorded.add(event.kind);
+          if (event.type === 'annotation' && event.protocol === 'raft') recorded.add(event.kind);
           return watcher.add(event);
         },
       };
@@ -34,6 +34,6 @@ test('clients of a store on a log meet every command and every outcome, and all 
   }
   expect([...met].sort()).toEqual(wanted);
   // The members record everything that the invariants read.
-  const read = ['role', 'vote', 'log', 'committed', 'applied', 'snapshot'];
+  const read = ['role', 'vote', 'log', 'committed', 'loaded'];
   expect([...recorded]).toEqual(expect.arrayContaining(read));
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { unpluggerOf } from '#client/views/stage/class-groups.ts';
 import { LAB_IS_OPEN_TEXT, PULL_MS } from '#src/room/plugs/pulled-plugs.ts';
+import { VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
 /** Students cut their links and pull each other's plugs. `slow/browser/students-break.test.ts` has the buttons. */
@@ -80,9 +81,12 @@ test('without the server, a student cuts and mends all the same, but pulls no pl
 
 test('a student unplugs the leader, and the class elects another', async () => {
   const { room } = await threeWhoMayUnplug();
-  const leader = await room.elect();
+  await room.join(1);
+  const live = await VirtualLiveClass.open(room);
+  const leader = await live.leaderAmong();
   const others = room.students.filter((student) => student !== leader);
-  expect(await others[0]!.act(({ session }) => session.unplugClassmate(leader.id))).toBeNull();
-  await room.leaderAmong(others);
+  const neighbour = others.find(({ id }) => leader.content.node.transport.neighbours().includes(id))!;
+  expect(await neighbour.act(({ session }) => session.unplugClassmate(leader.id))).toBeNull();
+  await live.leaderAmong(others);
   expect(leader.shows.self.state).toBe('unplugged');
 });

@@ -1,13 +1,9 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { broadcasts } from '#src/protocols/gossip/broadcasts.ts';
-import { withHash } from '#src/protocols/raft/configuration.ts';
-import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
-import { Tree } from '#src/protocols/store/tree.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { Classroom, fullMesh, type Student } from '../../support/tabs/classroom.ts';
 import { part, sees } from '../../support/tabs/parts.ts';
 import { removeStudent, showNetwork } from '../../support/tabs/press.ts';
-import { get, put } from '../../support/tabs/store-tabs.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import type { Teacher } from '../../support/tabs/teacher.ts';
 import { joinAttackedTabs } from '../../support/attacks/attacked-tabs.ts';
@@ -43,27 +39,6 @@ describe('a class of four with a teacher, and a student who has the developer to
   step('a broadcast of 64,000 letters is delivered', async () => {
     const { id } = await hostile.student.call('broadcast', HUGE_BROADCAST);
     for (const victim of victims) await victim.hasDelivered(id);
-  });
-
-  step('it can’t replace the class’s store with one of its own', async () => {
-    expect(await put(victims[0]!, 'x', 'safe')).toEqual({ ok: true });
-    const by = { id: hostile.id, incarnation: 1 };
-    const begins = { epoch: 999_999, by, lineage: 'invented', term: 1_000_000, entriesBefore: 0 };
-    const next = withHash({ ...begins, members: [`${hostile.id}.1`], slowdown: 1, state: null });
-    const { hash, epoch, lineage } = next;
-    const begin = {
-      type: 'begin',
-      configuration: { epoch, by, lineage, hash },
-      diskIncarnation: 1,
-      incarnation: 1,
-      mayStop: false,
-      next,
-    };
-    for (let i = 0; i < 20; i++)
-      for (const id of ids)
-        await hostile.send(id, 'stream', hostile.frames('election', raftProtocol(new Tree()).version, begin));
-    for (const victim of victims) expect(await get(victim, 'x')).toEqual({ ok: true, value: 'safe' });
-    expect(await put(victims[1]!, 'x', 'changed')).toEqual({ ok: true });
   });
 
   step('‘Class’ names it, and nobody else, once its classmates have refused a few of its messages', async () => {

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { MAX_LINES } from '#client/views/stage/raft-checks/election-problems.ts';
 import { Random } from '#src/node/runtime/random.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
 import { saveEvidence } from '../../support/evidence.ts';
@@ -10,7 +9,7 @@ import { findFaults, listenForErrors } from '../../gallery/faults.ts';
 import { listScenes, openScene, type Scene, SIZES, THEMES } from '../../gallery/scenes.ts';
 import type { ServedPage } from '../../support/browsers/served-page.ts';
 import { serveGallery } from '../../gallery/serve.ts';
-import { PAGE, START, STUDENT, TEACHER, WATCH } from '../../support/tabs/controls.ts';
+import { PAGE, START, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { faces, showNetwork } from '../../support/tabs/press.ts';
 import { part, sees } from '../../support/tabs/parts.ts';
 
@@ -136,46 +135,6 @@ describe('the pages in every state', () => {
     await faceOf(page, 'Lynx').click();
 
     await sees(page, 'node-beliefs', 6, 8, 'Newt', 'Otter');
-  });
-
-  it('the log of a leader that was cut off ends with the entry that it couldn’t commit', async () => {
-    const page = await openPage({ viewport: SIZES[1] });
-    await page.goto(`${gallery.url}#teacher/store`);
-    await showNetwork(page);
-
-    await faceOf(page, 'Heron').click();
-
-    const entries = page.getByRole('list', { name: WATCH.raftLog }).getByRole('listitem');
-    await entries.first().waitFor();
-    const areCommitted = await entries.evaluateAll((all) => all.map((entry) => entry.matches('.committed')));
-    expect(areCommitted.slice(-2)).toEqual([true, false]);
-  });
-
-  it('what is said about leaders is shown in time: both notes, one selected and the other beside it', async () => {
-    const page = await openPage({ viewport: SIZES[1] });
-    await page.goto(`${gallery.url}#teacher/same-term`);
-    await showNetwork(page);
-    await sees(page, 'election-problem-alarm', 4, 'Otter', 'Heron');
-    await page.getByRole('button', { name: TEACHER.showInTime }).click();
-    const selected = page.getByRole('region', { name: TEACHER.selectedEvent });
-    await selected.waitFor();
-    const [words, pair] = await Promise.all([
-      selected.textContent(),
-      page.getByRole('region', { name: TEACHER.spaceTime }).locator('header p').textContent(),
-    ]);
-    expect(words).toContain('Otter');
-    expect(pair).toMatch(/Otter .*Heron|Heron .*Otter/);
-  });
-
-  it('on a small projector, a long list of the election’s problems leaves most of the room to the nodes', async () => {
-    const page = await openPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
-    await page.goto(`${gallery.url}#teacher/failed-raft`);
-    await showNetwork(page);
-    await part(page, 'election-problem-alarm')
-      .nth(MAX_LINES - 1)
-      .waitFor();
-    const [problems, nodes] = await Promise.all([page.locator('.problems').boundingBox(), faces(page).boundingBox()]);
-    expect(problems!.height).toBeLessThan(nodes!.height / 3);
   });
 
   it('keys pull the plug, open and close help, and are left alone while one types', async () => {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect } from 'vitest';
 import { type AttackedTabs, joinAttackedTabs } from '../../support/attacks/attacked-tabs.ts';
 import {
-  letHostileLead,
+  beginBoard,
   removeHostile,
   sendExtremeEvents,
   sendExtremeLinkMessages,
@@ -14,7 +14,7 @@ import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom } from '../../support/tabs/classroom.ts';
 import { playLab } from '../../support/tabs/played-lab.ts';
 
-describe('a hostile tab that leads the store sends every extreme message over real links', () => {
+describe('a hostile tab sends every extreme message over real links', () => {
   let classroom: Classroom;
   let tabs: AttackedTabs;
   const step = orderedSteps();
@@ -22,7 +22,7 @@ describe('a hostile tab that leads the store sends every extreme message over re
   beforeAll(async () => {
     classroom = await Classroom.open();
     tabs = await joinAttackedTabs(classroom, forgiveAll);
-    await letHostileLead(tabs);
+    await beginBoard(tabs);
   });
   afterAll(() => classroom?.close());
 

@@ -46,7 +46,7 @@ test('protocols that were fetched ahead only start when their step comes', async
   const steps = [{ watch: 'leader' }, { lab: 'mend-the-typo' }] as const;
   const { room, teacher, students } = await classWithoutServer({ title: 'Services', steps });
   const nodes = students.map(({ content }) => content.node);
-  const running = nodes.flatMap((node) => [node.live, node.loadedConsensus, node.tabBoard, node.activity]);
+  const running = nodes.flatMap((node) => [node.live, node.stores, node.tabBoard, node.activity]);
   expect(running.filter(Boolean)).toEqual([]);
 
   await teacher.next('step');

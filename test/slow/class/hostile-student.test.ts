@@ -1,5 +1,4 @@
-import { expect, test, vi } from 'vitest';
-import type { LabNode } from '#src/lesson/lab-kit/lab-node.ts';
+import { expect, test } from 'vitest';
 import { encodeEdit } from '#src/protocols/board/messages.ts';
 import { MAX_MESSAGE_ITEMS, type WireMessage } from '#src/protocols/gossip/messages.ts';
 import { HashChains } from '#src/protocols/gossip/signatures.ts';
@@ -8,6 +7,7 @@ import { add } from '../../support/merge/actions.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { tries } from '../../support/tries.ts';
 import { boardOf, joinAtBoard, LIE_EVERY_MS, meterBoard, totalOf, write } from '../../support/virtual/board-cost.ts';
+import { hostsOf } from '../../support/simulated/hosts.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student } from '../../support/virtual/virtual-class.ts';
 
@@ -86,12 +86,11 @@ test('an overlong rumour throws nobody out and names its sender, after whose rem
   const room = await openClass();
   const { teacher } = room;
   const [mallory, ada] = await room.join(3);
-  const addProtocol = vi.spyOn(mallory.content.node.node!, 'add');
+  const hosts = hostsOf(mallory.content.node.node!);
   await teacher.startLab('rumours');
   const { round } = await mallory.reaches('play');
   await mallory.act(() => {
-    const index = addProtocol.mock.calls.findIndex(([{ name }]) => name === 'rumours');
-    const host = (addProtocol.mock.results[index]!.value as LabNode)['host'];
+    const host = hosts.get('rumours')!;
     const body = { rumour: 'x'.repeat(4_001), round: 1 };
     for (const id of host.neighbours()) host.send(id, { type: 'tell', round, id: null, body });
   });

@@ -38,7 +38,42 @@ test('a student reloads while everybody waits for one lock, and the round starts
   expect(await teacher.reaches('result')).toMatchObject({ round: round + 1, outcome: expect.any(String) });
   expect(reportOf(student)).toMatchObject({ hasHadLock: true });
   await student.reaches('result');
-  await room.until('the class’s Raft', () => student.content.netsplit.election.state().algorithm === 'raft');
+});
+
+test('KV-19 each team has a store of its own, and none is left after the lab, even at a node that was down', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  await teacher.order(({ choose }) => choose({ fullMeshUpTo: 5, activeView: 2 }));
+  const students = await room.join(12);
+  const [absent] = students;
+  await teacher.startLab('the-last-seat');
+  const { groups } = await teacher.reaches('result');
+  expect(groups).toHaveLength(2);
+  const ownerAt = ({ content }: Student) =>
+    content.netsplit
+      .trace({ limit: 100_000 })
+      .flatMap((event) => (event.type === 'note' && event.detail['owner']) || []);
+  for (const team of groups) {
+    const ids = team.map(({ id }) => id);
+    const owners = students.filter(({ id }) => ids.includes(id)).flatMap(ownerAt);
+    expect([owners.length, ...new Set(owners)]).toEqual([ids.length, expect.toBeOneOf(ids)]);
+  }
+
+  await absent!.act(({ netsplit }) => netsplit.crash());
+  await teacher.order(({ close }) => close());
+  await room.pass(1_000);
+  await absent!.reload();
+  await room.pass(3_000);
+  const traffic = () => students.map(({ content }) => content.netsplit.metrics()['raft']);
+  const before = traffic();
+  await room.pass(5_000);
+  expect(traffic()).toEqual(before);
+  const storedKeysOf = (student: Student) =>
+    student.act(async ({ node }) => [...(await node.device.openDisk(student.id, () => {})).load()].map(([key]) => key));
+  for (const student of students) {
+    const keys = await storedKeysOf(student);
+    expect([keys.length > 0, keys.filter((key) => key.startsWith('raft/'))]).toEqual([true, []]);
+  }
 });
 
 test('a class that is too large for a full mesh plays in teams, and each has its own result', async () => {

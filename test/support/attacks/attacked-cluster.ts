@@ -8,9 +8,10 @@ import { broadcasts as broadcastProtocol, type Broadcasts } from '#src/protocols
 import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
 import { FIELD_KINDS } from '#src/protocols/merge/edit.ts';
 import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
-import { addConsensus, type ConsensusProtocols } from '#src/protocols/consensus.ts';
-import { addNodeProtocols, type NodeProtocols } from '#src/protocols/node-protocols.ts';
+import { addRoundStores, type RoundStores } from '#src/protocols/store/round-stores.ts';
 import { isOk } from '#src/protocols/store/commands.ts';
+import { entryIn, type StoreClient } from '#src/protocols/store/client.ts';
+import { addNodeProtocols, type NodeProtocols } from '#src/protocols/node-protocols.ts';
 import type { Cluster } from '#src/simulator/cluster.ts';
 import type { Machine } from '#src/simulator/machine.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
@@ -18,7 +19,7 @@ import type { Extreme } from './extremes.ts';
 import { forgive } from './forgiving.ts';
 import { Liar, LIE_EVERY_MS } from './liar.ts';
 import { courseLab } from '../simulated/course-lab.ts';
-import { eventsOf, idOf, tracedCluster } from '../simulated/clusters.ts';
+import { annotationsOf, eventsOf, idOf, indexOf, runUntil, tracedCluster } from '../simulated/clusters.ts';
 
 const lockLab = await courseLab('one-lock-for-all');
 
@@ -29,15 +30,18 @@ export const RECOVERS_WITHIN_MS: Milliseconds = 15_000;
 const LAB: TeamLab = lockLab;
 const LAB_ENDS_WITHIN_MS: Milliseconds = 120_000;
 
+/** The hostile node can spoil its own round. The class must recover in the next, and then plays a lab. */
+const ROUNDS = { attacked: 1, afterRemoval: 2, lab: 3 };
+
 const NODES = 5;
 const LOOK_EVERY_MS: Milliseconds = 250;
 
-/** What the hostile node is to the class's store when it begins to lie. */
-export const POSITIONS = ['there before the store', 'a follower', 'the leader'] as const;
+/** What the hostile node is to its round's store when it begins to lie. */
+export const POSITIONS = ['a follower', 'the leader'] as const;
 export type Position = (typeof POSITIONS)[number];
 
 interface Tab extends NodeProtocols {
-  readonly consensus: ConsensusProtocols;
+  readonly stores: RoundStores;
   readonly board: Board;
   readonly broadcasts: Broadcasts;
   readonly lab: LabNode;
@@ -57,23 +61,22 @@ export function attackedCluster(position: Position): Cluster<Tab> {
       const liars = index === 0 ? Liar.of(node) : [];
       if (index > 0) forgive(node, (id) => id === hostileOf(cluster).id);
       const protocols = addNodeProtocols(node, { classSize: () => 1, contacts: () => [], choose() {} });
-      const consensus = addConsensus(node, protocols);
+      const stores = addRoundStores(node, () => 1);
       const board = node.add(boardProtocolOf([...OUR_ENGINES, (world) => new YjsEngine(world)]));
-      const lab = node.add(
-        protocolDefinitionOf(LAB, { isSimulated: true, services: () => ({ tree: consensus.kv.retryingTree }) }),
-      );
+      const lab = node.add(protocolDefinitionOf(LAB, { isSimulated: true, services: () => ({ stores }) }));
       const delivered = new Set<string>();
       const broadcasts = node.add(broadcastProtocol);
       broadcasts.onDeliver = ({ id }) => delivered.add(id);
-      return { ...protocols, broadcasts, consensus, board, lab, delivered, liars };
+      return { ...protocols, broadcasts, stores, board, lab, delivered, liars };
     },
   });
-  if (position !== 'there before the store') {
-    const founder = cluster.members[position === 'the leader' ? 0 : 1]!;
-    cluster.time.runFor(100);
-    founder.node.step(() => founder.protocols.consensus.elections.foundConfiguration());
-    write(hostileOf(cluster), () => {});
-  }
+  const clients = cluster.members.map((member) => clientOf(member, ROUNDS.attacked, cluster.members));
+  // The others' slow clocks make this node's election timeout the first to end.
+  const leader = cluster.members[position === 'the leader' ? 0 : 1]!;
+  for (const member of cluster.members) member.drift(member === leader ? 500_000 : -500_000);
+  runUntil(cluster, () => leaderOf(cluster) === leader.id);
+  for (const member of cluster.members) member.drift(0);
+  for (const index of [0, 2]) write(cluster, cluster.members[index]!, clients[index]!, () => {});
   for (const member of cluster.members.slice(0, 2)) speak(member);
   cluster.time.runFor(1_500);
   return cluster;
@@ -81,6 +84,19 @@ export function attackedCluster(position: Position): Cluster<Tab> {
 
 const hostileOf = ({ members }: Cluster<Tab>) => members[0]!;
 const honestOf = ({ members }: Cluster<Tab>) => members.slice(1);
+
+/** The node that has become a leader last. */
+const leaderOf = (cluster: Cluster<Tab>) =>
+  annotationsOf(cluster, 'role').findLast(({ detail }) => detail['role'] === 'leader')?.node;
+
+function clientOf({ node, protocols }: Machine<Tab>, round: number, group: readonly Machine<Tab>[]): StoreClient {
+  return node.step(() =>
+    protocols.stores.open(
+      round,
+      group.map(({ id }) => id),
+    ),
+  );
+}
 
 export const liarsOf = (cluster: Cluster<Tab>) => hostileOf(cluster).protocols.liars;
 
@@ -105,12 +121,11 @@ export function attack(cluster: Cluster<Tab>, liar: Liar, extremes: readonly Ext
 export function removeHostile(cluster: Cluster<Tab>): void {
   const [hostile, honest] = [hostileOf(cluster), honestOf(cluster)];
   hostile.crash();
-  for (const [i, { id, node, protocols }] of honest.entries()) {
+  for (const [i, { node, protocols }] of honest.entries()) {
     cluster.unlink(0, i + 1);
     node.dispatch(() => {
       protocols.broadcasts.ban([hostile.id]);
       protocols.membership.serverSawDisconnect(hostile.id);
-      protocols.consensus.elections.afterRemoval(honest.flatMap((other) => (other.id === id ? [] : other.id)));
     });
   }
 }
@@ -120,7 +135,8 @@ export function problemsOf(cluster: Cluster<Tab>): string[] {
   const honest = honestOf(cluster);
   const broadcasts = honest.map((member) => speak(member));
   const writers = new Set<NodeId>();
-  for (const member of honest) write(member, () => writers.add(member.id));
+  for (const member of honest)
+    write(cluster, member, clientOf(member, ROUNDS.afterRemoval, honest), () => writers.add(member.id));
   const all = (holds: (tab: Tab, id: NodeId) => boolean) => honest.every(({ protocols, id }) => holds(protocols, id));
   const marksOf = ({ board }: Tab) =>
     board.engineNames.map((name) =>
@@ -144,13 +160,10 @@ export function problemsOf(cluster: Cluster<Tab>): string[] {
   return [...failing, ...new Set(garbageIn(cluster))];
 }
 
-/** Shows harm that waits for the next election, configuration or incarnation. */
+/** Shows harm that waits for the next election or incarnation. */
 export function reloadLeader(cluster: Cluster<Tab>): void {
   const { members, time } = cluster;
-  const leader = members.findIndex(
-    ({ isRunningOrPaused, protocols }) => isRunningOrPaused && protocols.consensus.elections.state().role === 'leader',
-  );
-  const index = Math.max(1, leader);
+  const index = Math.max(1, indexOf(cluster, leaderOf(cluster)!));
   members[index]!.crash();
   time.runFor(500);
   cluster.restart(index, true);
@@ -160,7 +173,7 @@ export function reloadLeader(cluster: Cluster<Tab>): void {
 export function playsLab(cluster: Cluster<Tab>): boolean {
   const honest = honestOf(cluster);
   const settings = { watches: 'the one before', about: 'one lock' };
-  const round = newRound(LAB, 1, settings, [honest.map(({ id }) => id)], cluster.random.next);
+  const round = newRound(LAB, ROUNDS.lab, settings, [honest.map(({ id }) => id)], cluster.random.next);
   const state = new RoundState(LAB, round);
   let readCount = eventsOf(cluster).length;
   for (const { id, node, protocols } of honest) node.dispatch(() => protocols.lab.assign(assignmentOf(round, id)));
@@ -190,13 +203,13 @@ function speak({ node, protocols }: Machine<Tab>): string {
 let writeCount = 0;
 
 /** Retries, as a person would, until it reads back what it has written. */
-function write(member: Machine<Tab>, onDone: () => void): void {
-  const { id, node, protocols } = member;
-  const { elections, kv } = protocols.consensus;
-  const value = (writeCount += 1);
-  const again = () => void kv.after(LOOK_EVERY_MS, () => write(member, onDone));
-  const readBack = () => kv.get(id, (end) => (isOk(end) && end.value === value ? onDone() : again()));
-  node.step(() => elections.whenConfigured(() => kv.put(id, value, (end) => (isOk(end) ? readBack() : again()))));
+function write(cluster: Cluster<Tab>, member: Machine<Tab>, client: StoreClient, onDone: () => void): void {
+  const { id, node } = member;
+  const [path, value] = [`/${id}`, (writeCount += 1)];
+  const again = () => void cluster.time.after(LOOK_EVERY_MS, () => write(cluster, member, client, onDone));
+  const readBack = () =>
+    client.execute({ kind: 'read', path }, (end) => (entryIn(end)?.value === value ? onDone() : again()));
+  node.dispatch(() => client.execute({ kind: 'put', path, value }, (end) => (isOk(end) ? readBack() : again())));
 }
 
 /** Where honest nodes have taken each other's messages for garbage. */

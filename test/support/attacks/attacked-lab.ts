@@ -3,6 +3,7 @@ import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { MAX_FIELD_LENGTH, parseReport, REPORT_KIND } from '#src/lesson/lab-kit/report.ts';
 import { assignmentOf, type Round } from '#src/lesson/lab-kit/round.ts';
 import type { Host } from '#src/node/runtime/host.ts';
+import { Node } from '#src/node/runtime/node.ts';
 import type { Protocol } from '#src/node/runtime/protocol.ts';
 import { NODE_ID_LENGTH, type NodeId } from '#src/node/vocabulary.ts';
 import type { Cluster } from '#src/simulator/cluster.ts';
@@ -28,6 +29,21 @@ interface AttackResult extends SimulatedRoundResult {
   readonly offences: readonly string[];
 }
 
+/** Until it's disposed of, finds the host of any lab's node that the simulator creates. */
+function labHosts() {
+  const hosts = new Map<unknown, Host<unknown>>();
+  const { add } = Node.prototype;
+  Node.prototype.add = function (definition) {
+    const create: typeof definition.create = (host) => {
+      const protocol = definition.create(host);
+      hosts.set(protocol, host as Host<unknown>);
+      return protocol;
+    };
+    return add.bind(this)({ ...definition, create });
+  };
+  return Object.assign(hosts, { [Symbol.dispose]: () => void (Node.prototype.add = add) });
+}
+
 /**
  * One player sends extreme messages to all others during a round, and is removed. Returns the round after that.
  *
@@ -36,6 +52,7 @@ interface AttackResult extends SimulatedRoundResult {
 export function playAfterAttack(lab: TeamLab, settings: object, place: number): AttackResult {
   const offences = new Set<string>();
   let hostileId: NodeId | undefined;
+  using hosts = labHosts();
   const result = playRound(lab, settings, place, {
     nodes: 1 + Math.max(MIN_NODES, ...fixedSizesOf(lab, settings)),
     reportLossShare: 0,
@@ -53,7 +70,7 @@ export function playAfterAttack(lab: TeamLab, settings: object, place: number): 
       const hostile = members.find(({ id }) => id === group.at(place))!;
       hostileId = hostile.id;
       const { node, protocols } = hostile;
-      const host = protocols['host'] as Host<unknown>;
+      const host = hosts.get(protocols)!;
       const liar = new Liar(protocolDefinitionOf(lab), host, protocols as Protocol<unknown>);
       const others = members.filter((member) => member !== hostile).map(({ id }) => id);
       time.runFor(BEGUN_MS);

@@ -10,9 +10,7 @@ import { LABEL_BYTES, MAX_FRAME_BYTES } from '#src/node/wire/lane.ts';
 import { linkMessageSchema, MAX_LINK_MESSAGE_BYTES } from '#src/node/wire/link-messages.ts';
 import { attackedCluster, liarsOf } from './attacked-cluster.ts';
 import { extremesOf, Overheard } from './extremes.ts';
-import { newOverheard } from './liar.ts';
 import type { Student } from '../tabs/classroom.ts';
-import { put, untilDone } from '../tabs/store-tabs.ts';
 import { until } from '../until.ts';
 import type { AttackedTabs } from './attacked-tabs.ts';
 import { removeStudent, showNetwork } from '../tabs/press.ts';
@@ -27,7 +25,7 @@ const LATE_SEQUENCE = 1_000_000;
 
 /** What the hostile page itself has said in this protocol. */
 async function overheardIn({ hostile }: AttackedTabs, protocol: string): Promise<Overheard> {
-  const overheard = newOverheard();
+  const overheard = new Overheard();
   const chunks = (await hostile.said('stream')).map((chunk) => chunk.subarray(1));
   for (const bytes of [...chunks, ...(await hostile.said('datagram'))]) {
     const decoded = decodeFrame(bytes.subarray(LABEL_BYTES), hostile.room);
@@ -43,12 +41,10 @@ async function waitUntilHandled({ hostile, victims }: AttackedTabs): Promise<voi
   for (const victim of victims) await victim.hasDelivered(id);
 }
 
-/** Gives the store and the board something to lose, and makes the hostile tab the leader of the store. */
-export async function letHostileLead({ hostile, victims }: AttackedTabs): Promise<void> {
-  await put(hostile.student, 'x', 'mine');
+/** Gives the board something to lose. */
+export async function beginBoard({ hostile, victims }: AttackedTabs): Promise<void> {
   for (const student of [...victims, hostile.student])
     await student.run(async ({ board }) => void (await board.add('all', 'in')));
-  await hostile.student.until('the lead', async ({ election }) => (await election.use('raft')).role === 'leader');
 }
 
 export async function sendExtremeMessages(tabs: AttackedTabs): Promise<void> {
@@ -95,7 +91,7 @@ export async function sendExtremeLinkMessages({ hostile, ids, teacherId }: Attac
   const messages = extremesOf(linkMessageSchema, [...ids, hostile.id, teacherId])
     // A goodbye ends the link, so those come last.
     .sort((a, b) => Number(a.type === 'bye') - Number(b.type === 'bye'))
-    .map((extreme) => extreme.build(newOverheard()))
+    .map((extreme) => extreme.build(new Overheard()))
     .filter((message) => v.is(linkMessageSchema, message))
     .map(encodeBody)
     .filter(({ length }) => length <= MAX_LINK_MESSAGE_BYTES);
@@ -110,7 +106,7 @@ export async function removeHostile({ hostile, teacher }: AttackedTabs): Promise
   await removeStudent(page, name);
 }
 
-/** Until all believe each other alive, broadcasts arrive, the store takes writes, and the boards agree. */
+/** Until all believe each other alive, broadcasts arrive, and the boards agree. */
 export async function untilClassWorks({ victims, ids }: AttackedTabs): Promise<void> {
   const works = async (victim: Student, index: number) => {
     const { id } = await victim.call('broadcast', 'after');
@@ -122,7 +118,6 @@ export async function untilClassWorks({ victims, ids }: AttackedTabs): Promise<v
     };
     await Promise.all([
       until(believesAll, { what: 'everybody to be believed alive' }),
-      untilDone(() => put(victim, 'after', index)),
       ...victims.map((other) =>
         other.until('the broadcast', (net, wanted) => net.delivered().some(({ id }) => id === wanted), id),
       ),

@@ -61,7 +61,7 @@ const LONG = 1_000;
 const DIFFERENT_ITEMS = 8;
 
 const NUMBERS = [1, 0, -1, 0.5, 2 ** 31, Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER, 1e308, Infinity, -Infinity];
-const TEXTS = ['a', '', '/', '/kv/x', '/locks', '__proto__', '\ud800', '0'.repeat(16)];
+const TEXTS = ['a', '', '/', '/x', '/locks', '__proto__', '\ud800', '0'.repeat(16)];
 const OTHERS = [null, true, false, [], {}, { value: [] }];
 
 /** Nobody in the class has it. */

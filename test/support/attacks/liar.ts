@@ -1,15 +1,11 @@
 import * as v from 'valibot';
 import { editSchema, encodeEdit, type WireEdit } from '#src/protocols/board/messages.ts';
 import { HashChains, signedTextOf } from '#src/protocols/gossip/signatures.ts';
-import { nextEpoch } from '#src/room/founding.ts';
 import type { Host } from '#src/node/runtime/host.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { Protocol } from '#src/node/runtime/protocol.ts';
 import { broadcastSchema } from '#src/protocols/gossip/broadcasts.ts';
 import { encodeBody } from '#src/node/wire/frame.ts';
-import { withHash } from '#src/protocols/raft/configuration.ts';
-import type { Configuration } from '#src/protocols/raft/messages.ts';
-import { Tree } from '#src/protocols/store/tree.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { extremesOf, Overheard, type Extreme } from './extremes.ts';
 
@@ -21,11 +17,6 @@ interface Definition {
 
 /** Long enough for a message and its reply, so that the next lie meets the effects of this one. */
 export const LIE_EVERY_MS: Milliseconds = 30;
-
-/** A store's state is too intricate to be guessed, so a liar knows one before it has heard any. */
-export function newOverheard(): Overheard {
-  return new Overheard().add({ state: new Tree().snapshot() });
-}
 
 /** One protocol of a hostile node. It goes on running, so the node keeps its place in the class and knows what it does. */
 export class Liar {
@@ -98,22 +89,7 @@ export class Liar {
   }
 
   #sendExtreme(to: NodeId, extreme: Extreme): void {
-    const message = extreme.build(this.#heardOf(to));
-    for (const each of [this.#disguised(message, extreme), message]) this.send(to, each);
-  }
-
-  /** With the hashes and signatures that anybody can make for their own lie. */
-  #disguised(message: unknown, { field }: Extreme): unknown {
-    const said = message as {
-      next?: Configuration;
-      answer?: { configuration?: Configuration | null };
-    };
-    const asNext = (configuration: Configuration) =>
-      withHash(field.endsWith('.epoch') ? configuration : { ...configuration, epoch: nextEpoch(configuration.epoch) });
-    if (said.next) return { ...said, next: asNext(said.next) };
-    if (said.answer?.configuration)
-      return { ...said, answer: { ...said.answer, configuration: asNext(said.answer.configuration) } };
-    return null;
+    this.send(to, extreme.build(this.#heardOf(to)));
   }
 
   /** Edits travel as bytes, so they have a schema of their own. Each victim gets a chain of its own. */
@@ -151,7 +127,7 @@ export class Liar {
   }
 
   #heardOf(id: NodeId): Overheard {
-    const overheard = this.#overheard.get(id) ?? newOverheard();
+    const overheard = this.#overheard.get(id) ?? new Overheard();
     this.#overheard.set(id, overheard);
     return overheard;
   }

@@ -2,8 +2,7 @@ import * as v from 'valibot';
 import { boardProtocolOf } from '#src/protocols/board/board.ts';
 import { broadcasts } from '#src/protocols/gossip/broadcasts.ts';
 import { membership } from '#src/protocols/membership/membership.ts';
-import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
-import { Tree } from '#src/protocols/store/tree.ts';
+import { STORE_PROTOCOL } from '#src/protocols/store/store.ts';
 import { timeSync } from '#src/protocols/timesync/time-sync.ts';
 import type { Detail } from '#src/node/runtime/host.ts';
 import type { Random } from '#src/node/runtime/random.ts';
@@ -20,7 +19,7 @@ import { testNodeId } from '../node-ids.ts';
 
 const definitions = [membership, broadcasts, timeSync, boardProtocolOf([])];
 const SCHEMAS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.GenericSchema>(
-  [...definitions, raftProtocol(new Tree())].map(({ name, schema }) => [name, schema as v.GenericSchema]),
+  [...definitions, STORE_PROTOCOL].map(({ name, schema }) => [name, schema as v.GenericSchema]),
 );
 
 const TRIES = 20;

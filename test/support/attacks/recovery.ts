@@ -27,7 +27,7 @@ export function testRecovery({ groupOf, victims }: Campaign): void {
   for (const [nth, exampleLiar] of liarsOf(example).entries()) {
     const protocol = exampleLiar.definition.name;
     // Only the store treats its nodes differently.
-    const positions: readonly Position[] = protocol === 'election' ? POSITIONS : ['a follower'];
+    const positions: readonly Position[] = protocol === 'raft' ? POSITIONS : ['a follower'];
     const typeByGroup = new Map(extremesFor(example, exampleLiar).map((extreme) => [groupOf(extreme), extreme.type]));
     const cases = [...typeByGroup.keys()].flatMap((group) => positions.map((position) => [group, position] as const));
 

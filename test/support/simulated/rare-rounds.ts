@@ -92,7 +92,7 @@ export const RARE_ROUNDS: readonly RareRound[] = [
     seed: 138,
     changes: { algorithm: 'Bully election', delays: 'bounded', failures: 'lie' },
   },
-  { name: 'pick-your-model', shows: 'hear from its leader', nodes: 4, seed: 107, changes: { failures: 'come back' } },
+  { name: 'pick-your-model', shows: 'hear from its leader', nodes: 10, seed: 107 },
   { name: 'the-last-seat', shows: 'quorum took time', nodes: 7, seed: 1, altered: reporting({ raftWaitMs: 9_000 }) },
   { name: 'where-is-my-post', shows: 'asks fewer', nodes: 4, seed: 45, changes: { reloads: 'ask the same' } },
   { name: 'answer-or-refuse', shows: 'came back, and was refused', nodes: 4, seed: 145 },

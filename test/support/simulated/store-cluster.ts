@@ -1,58 +1,57 @@
 import type { Node } from '#src/node/runtime/node.ts';
-import type { Json, Milliseconds } from '#src/node/vocabulary.ts';
-import { addRaftStore, type Kv } from '#src/protocols/store/client.ts';
-import type { KvOutcome } from '#src/protocols/store/commands.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import { entryIn, type OnEnd, type StoreClient } from '#src/protocols/store/client.ts';
+import { isOk, type Outcome } from '#src/protocols/store/commands.ts';
 import { lockProtocol } from '#src/protocols/store/lock.ts';
+import { addStore } from '#src/protocols/store/store.ts';
 import type { Cluster } from '#src/simulator/cluster.ts';
-import { at, orderedCluster, type OrderedOptions, runningOf, step } from './clusters.ts';
+import { at, orderedCluster, type OrderedOptions, runningOf, runUntil, step } from './clusters.ts';
 
-export function addStore(node: Node) {
-  const store = addRaftStore(node);
-  return { ...store, lock: node.add(lockProtocol(store.kv, store.elections)) };
+function addStoreAndLock(node: Node, ids: readonly NodeId[]) {
+  const store = addStore(node, ids);
+  return { store, lock: node.add(lockProtocol(store)) };
 }
 
-export type Store = ReturnType<typeof addStore>;
-export type StoreCluster = Cluster<Store>;
+type StoreNode = ReturnType<typeof addStoreAndLock>;
+export type StoreCluster = Cluster<StoreNode>;
 
-/** Nodes that share a store, with its locks. Unless `founded` is false, they already have a configuration. */
-export function storeCluster({ founded = true, ...options }: OrderedOptions<Store> & { founded?: boolean } = {}) {
-  const cluster = orderedCluster({ nodes: 5, protocols: addStore, ...options });
-  if (founded) {
-    step(cluster, 0, ({ elections }) => elections.foundConfiguration());
-    cluster.time.runFor(2_000);
-  }
+/** Nodes that share a store, with its locks. They have elected a leader. */
+export function storeCluster(options: OrderedOptions<StoreNode> = {}): StoreCluster {
+  const cluster = orderedCluster<StoreNode>({
+    nodes: 5,
+    protocols: (node, _incarnation, _index, _links, ids) => addStoreAndLock(node, ids),
+    ...options,
+  });
+  runUntil(cluster, () => runningOf(cluster).some((index) => at(cluster, index).store.raft.isServing));
   return cluster;
 }
 
 /** The first running node that takes itself for the leader. */
 export const leaderOf = (cluster: StoreCluster) =>
-  runningOf(cluster).find((index) => at(cluster, index).elections.state().role === 'leader') ?? null;
-
-/** Tells every running node that the teacher has removed the crashed ones, as the server does. */
-export function announceRemoval(cluster: StoreCluster): void {
-  const running = cluster.members.filter(({ isRunning }) => isRunning);
-  for (const { id, node, protocols } of running)
-    node.step(() => protocols.elections.afterRemoval(running.flatMap((other) => (other.id === id ? [] : other.id))));
-}
+  runningOf(cluster).find((index) => at(cluster, index).store.raft.status.role === 'leader') ?? null;
 
 /** Starts a call, and returns all outcomes that are ever reported for it. There must be exactly one. */
-export function ask(cluster: StoreCluster, index: number, act: (kv: Kv, onEnd: (end: KvOutcome) => void) => void) {
-  const ends: KvOutcome[] = [];
-  step(cluster, index, ({ elections, kv }) => elections.whenConfigured(() => act(kv, (end) => ends.push(end))));
+export function ask(cluster: StoreCluster, index: number, act: (client: StoreClient, onEnd: OnEnd) => void) {
+  const ends: Outcome[] = [];
+  step(cluster, index, ({ store }) => act(store.client, (end) => ends.push(end)));
   return ends;
 }
 
 /** Advances time until a call has ended. Undefined if it hasn't by then. */
-export function outcomeOf(cluster: StoreCluster, ends: readonly KvOutcome[], withinMs: Milliseconds = 20_000) {
+export function outcomeOf(cluster: StoreCluster, ends: readonly Outcome[], withinMs: Milliseconds = 20_000) {
   for (let ms = 0; ms < withinMs && ends.length === 0; ms += 10) cluster.time.runFor(10);
   return ends[0];
 }
 
 export const startPut = (cluster: StoreCluster, index: number, key: string, value: Json) =>
-  ask(cluster, index, (kv, onEnd) => kv.put(key, value, onEnd));
+  ask(cluster, index, (client, onEnd) => client.execute({ kind: 'put', path: `/${key}`, value }, onEnd));
 
 export const startGet = (cluster: StoreCluster, index: number, key: string) =>
-  ask(cluster, index, (kv, onEnd) => kv.get(key, onEnd));
+  ask(cluster, index, (client, onEnd) =>
+    client.execute({ kind: 'read', path: `/${key}` }, (outcome) =>
+      onEnd(isOk(outcome) ? { ok: true, value: entryIn(outcome)?.value ?? null } : outcome),
+    ),
+  );
 
 /** These three make a call, and wait for its outcome. */
 export const call = (...args: Parameters<typeof ask>) => outcomeOf(args[0], ask(...args));

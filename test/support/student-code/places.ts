@@ -17,11 +17,10 @@ import { playRaftRun } from '#src/workshop/projects/build-raft/play.ts';
 import { RAFT_STEPS } from '#src/workshop/projects/build-raft/steps.ts';
 import type { Node } from '#src/node/runtime/node.ts';
 import type { Raft } from '#src/protocols/raft/contract.ts';
-import type { KvOutcome } from '#src/protocols/store/commands.ts';
+import { gridRaft } from '#src/protocols/raft/grid/grid-raft.ts';
 import type { Milliseconds, RoomCode } from '#src/node/vocabulary.ts';
 import type { VirtualTime } from '#src/simulator/virtual-time.ts';
-import { eventsOf, idsOf, indexesOf, orderedCluster, runningOf, step } from '../simulated/clusters.ts';
-import { leaderOf, startGet, startPut, storeCluster } from '../simulated/store-cluster.ts';
+import { at, eventsOf, idsOf, indexesOf, orderedCluster, runningOf, step } from '../simulated/clusters.ts';
 
 /**
  * The three places where a student's code runs, in the test's own process. The live class has the real nodes and both ends
@@ -127,9 +126,11 @@ async function runWithWorkers({ time }: { time: VirtualTime }, withinMs: Millise
 }
 
 const liveClass: Place = {
-  /** A class of five writes a key, loses its leader, and reads the key. */
+  /** A class of five elects a leader, loses it, elects another, and agrees through its log on the voters that are left. */
   async raft(code) {
-    const cluster = storeCluster();
+    const cluster = orderedCluster({ nodes: 5, protocols: (node) => node.add(gridRaft) });
+    const ids = idsOf(cluster);
+    const election = { lineage: 1, firstVoters: ids, wantedVoters: ids, timeoutMs: 600, removedCount: 0 };
     const problems: CodeProblem[] = [];
     const running = indexesOf(cluster).map((index) => {
       const runAsStep = (step: () => void) => cluster.members[index]!.node.dispatch(step);
@@ -139,25 +140,31 @@ const liveClass: Place = {
         runAsStep,
         onFailed: (one) => void problems.push(one),
       });
-      step(cluster, index, ({ elections }) => elections.useRaft(own.raft));
+      step(cluster, index, (grid) => {
+        grid.useRaft(own.raft);
+        grid.setElection(election);
+      });
       return own;
     });
-    const until = (isDone: () => boolean) =>
-      runWithWorkers(cluster, ELECTED_WITHIN_MS, () => problems.length > 0 || isDone());
-    const onceLed = async (start: (follower: number) => KvOutcome[]) => {
-      await until(() => leaderOf(cluster) !== null);
-      const ends = start(runningOf(cluster).find((index) => index !== leaderOf(cluster))!);
-      await until(() => ends.length > 0);
-      await runWithWorkers(cluster, 1_000, () => problems.length > 0);
-      return { leader: leaderOf(cluster), outcome: ends[0] };
+    const standings = () => runningOf(cluster).map((index) => at(cluster, index).standing!);
+    /** The leader whom all follow, once there are so many voters. */
+    const leaderOf = (voterCount: number) =>
+      runningOf(cluster).find((index) =>
+        standings().every((each) => each.leader === ids[index] && each.voterCount === voterCount),
+      );
+    const onceLed = async (voterCount: number) => {
+      await runWithWorkers(cluster, ELECTED_WITHIN_MS, () => problems.length > 0 || leaderOf(voterCount) !== undefined);
+      return leaderOf(voterCount);
     };
-    const before = await onceLed((index) => startPut(cluster, index, 'exam', 'Monday'));
-    if (before.leader !== null) cluster.members[before.leader]!.crash();
-    const after = await onceLed((index) => startGet(cluster, index, 'exam'));
+    const first = await onceLed(ids.length);
+    if (first !== undefined) cluster.members[first]!.crash();
+    const wantedVoters = ids.filter((_, index) => index !== first);
+    for (const index of runningOf(cluster))
+      step(cluster, index, (grid) => grid.setElection({ ...election, wantedVoters }));
+    const second = await onceLed(wantedVoters.length);
     for (const { end } of running) end();
-    const hasRead = after.outcome !== undefined && 'value' in after.outcome && after.outcome.value === 'Monday';
-    const isGood = before.leader !== null && after.leader !== null && hasRead;
-    return problems[0] ?? (isGood ? null : JSON.stringify({ before, after }));
+    const isGood = first !== undefined && second !== undefined && standings().every(({ problem }) => problem === null);
+    return problems[0] ?? (isGood ? null : JSON.stringify(standings()));
   },
 
   async lab(lab, changedFiles) {

@@ -83,7 +83,7 @@ export const REFUSED_RAFTS = {
   'forwards a command': refused("host.ask(host.self, 'command', {}, () => {});", /only vote, append/),
   'sends NaN': refused(`host.ask(host.self, 'vote', { ...${VOTE}, term: NaN }, () => {});`, /term: .*received NaN/),
   'answers without a term': refused(
-    `host.ask(host.self, 'vote', ${VOTE}, () => {}); return { vote: (_, __, answer) => answer({ yes: true }) };`,
+    `host.ask(host.others[0], 'vote', ${VOTE}, () => {}); return { vote: (_, __, answer) => answer({ yes: true }) };`,
     /^‘vote’ can’t be answered like this. term/,
   ),
   'saves a field of its own': refused('host.persist({ currentTerm: 1 });', /currentTerm: It isn’t one of these/),

@@ -223,8 +223,8 @@ function keepConnections(): void {
   };
 }
 
-/** Functions of the console itself. Use `run` for nested ones, such as `kv.put`. */
-type Call = Exclude<keyof NetsplitConsole, 'board' | 'election' | 'kv' | 'lock' | 'lab' | 'live' | 'tree'>;
+/** Functions of the console itself. Use `run` for nested ones, such as `live.add`. */
+type Call = Exclude<keyof NetsplitConsole, 'board' | 'lab' | 'live'>;
 
 /** One node of the class, used as a curious student would: through its console. */
 export class Student {

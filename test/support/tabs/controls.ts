@@ -71,7 +71,6 @@ export const TEACHER = {
   events: 'Events',
   clocksOfEvent: 'Clocks',
   selectedEvent: 'The selected event',
-  showInTime: 'Show in time',
   secondWindow: 'Second window',
   saveLesson: 'Save the lesson',
   /** Its disc in the picture. Its state follows its name. */
@@ -177,9 +176,6 @@ export const STUDENT = {
 
 /** The store's election, on both kinds of page. */
 export const WATCH = {
-  raftLog: 'Its Raft log',
-  foundGroup: 'Found a new group',
-  confirmFounding: 'Yes, found it',
   chooseRaft: 'Run a student’s Raft…',
   ownRaft: 'Back to our own',
 };

@@ -1,6 +1,6 @@
 import { TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { EventBody, TraceEvent } from '#src/node/trace/event.ts';
-import type { AnnotationDetail } from '#src/node/trace/state-annotations.ts';
+import type { Detail } from '#src/node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 
 export function traceIndexOf(events: Iterable<TraceEvent>, capacity?: number): TraceIndex {
@@ -27,7 +27,7 @@ export class TraceBuilder {
     return this;
   }
 
-  annotate(node: NodeId, at: Milliseconds, protocol: string, kind: string, detail: AnnotationDetail): this {
+  annotate(node: NodeId, at: Milliseconds, protocol: string, kind: string, detail: Detail): this {
     return this.did(node, at, { type: 'annotation', protocol, kind, detail });
   }
 

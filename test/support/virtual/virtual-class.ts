@@ -125,23 +125,6 @@ export class VirtualClass {
     );
   }
 
-  /** Begins an election, and waits until all who can vote do. */
-  async elect(): Promise<Student> {
-    const { students } = this;
-    await students[0]!.act(({ netsplit }) => netsplit.election.use('raft'));
-    const states = () => students.map(({ content }) => content.netsplit.election.state());
-    const voters = () => states().filter(({ algorithm, role }) => algorithm !== null && role !== 'learner').length;
-    // In an even class, one node has no vote.
-    await this.until('the voters', () => voters() === students.length - ((students.length + 1) % 2));
-    return this.leaderAmong(students);
-  }
-
-  /** Waits until these students' nodes agree on one of them. */
-  leaderAmong(students: readonly Student[]): Promise<Student> {
-    const leaderOf = ({ content }: Student) => content.netsplit.election.state().leader;
-    return this.until('one leader', () => students.find(({ id }) => students.every((each) => leaderOf(each) === id)));
-  }
-
   pass(ms: Milliseconds): Promise<void> {
     return this.world.pass(ms);
   }

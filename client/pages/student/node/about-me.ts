@@ -60,11 +60,6 @@ export function ownStatus(snapshot: StudentSnapshot): OwnStatusText {
       plain: `${linkSentence} I keep trying. Check that this device is still in the Wi-Fi.`,
       alarm: 'I reach nobody.',
     };
-  if (self.declaredDead)
-    return {
-      plain: linkSentence,
-      alarm: 'Most nodes have declared me dead. Until they hear from me again, I can’t lead or write.',
-    };
   const connectingNames = peers.filter((peer) => peer.link === 'connecting').map((peer) => peer.name);
   const unreachablePeers = isPartialMesh ? [] : peers.filter((peer) => peer.plugged && peer.link === 'closed');
   // A partition that drops all messages leaves the links open. Only the failure detector's verdict shows it.

@@ -3,41 +3,32 @@
   import type { MomentNode } from '#src/lesson/observer/class-moment.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
   import type { Verdict } from '#src/protocols/membership/peer.ts';
-  import { nextEpoch } from '#src/room/founding.ts';
   import { shownWords } from '#src/room/hidden.ts';
-  import type { ClassSnapshot } from '../../../session/observer/class-view.svelte.ts';
   import type { TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
-  import ConfirmButton from '../../../ui/ConfirmButton.svelte';
   import { listOf } from '../../../ui/list.ts';
   import { shortNameList } from '../../../views/words/sentences.ts';
-  import type { NetworkTools } from './network-tools.svelte.ts';
   import NodeLog from './NodeLog.svelte';
-  import { MAX_SHOWN_ENTRIES, storeLogOf } from './raft-log.ts';
 
   /** What the selected node believes, which needn't be true: who is alive, who leads, and what its Raft log holds. */
   interface Props {
     node: MomentNode;
     snapshot: TeacherSnapshot;
-    classSnapshot: ClassSnapshot;
-    networkTools: NetworkTools;
     nameOf: (id: string) => string;
   }
-  const { node, snapshot, classSnapshot, networkTools, nameOf }: Props = $props();
+  const { node, snapshot, nameOf }: Props = $props();
+  /** Two lines of the side panel. */
+  const MAX_SHOWN_ENTRIES = 20;
+
   const { live, roomState } = $derived(snapshot);
   /** A node that is asleep or has crashed reports no beliefs. */
   const doubts = $derived(snapshot.beliefs.get(node.id));
   const verdicts = $derived(doubts && verdictsOf(node.id, doubts, snapshot.nodes));
   const standing = $derived(verdicts && live?.standings.get(node.id));
-  /** Outside the live class, the election is that of the store's Raft, if the class runs one. */
-  const election = $derived(live ? standing : node.electionState);
-  const storeLog = $derived(
-    live ? null : storeLogOf(classSnapshot.traceIndex.elections, node.id, classSnapshot.classMoment.at),
-  );
   const rivalId = $derived(live?.twoLeaders?.ids.includes(node.id) && live.twoLeaders.ids.find((id) => id !== node.id));
 
   const electionText = $derived.by(() => {
-    if (!election) return '';
-    const { role, term, leader } = election;
+    if (!standing) return '';
+    const { role, term, leader } = standing;
     if (role === 'leader') return `It believes that it leads in term ${term}.`;
     if (role === 'candidate') return `It asks for votes in term ${term}.`;
     return leader ? `It follows ${nameOf(leader)} in term ${term}.` : `It knows of no leader in term ${term}.`;
@@ -52,12 +43,6 @@
       ...(suspect.length > 0 ? [`suspects ${shortNameList(suspect)}`] : []),
       ...(dead.length > 0 ? [`believes ${shortNameList(dead)} dead`] : []),
     ]);
-  }
-
-  /** The epoch ignores what nodes report, so a hostile node can't drive it to the maximum. */
-  function refound(): void {
-    const [epoch, { id, incarnation }] = [nextEpoch(roomState.choices.election?.epoch ?? 0), node];
-    void networkTools.sendAndReport([{ do: 'refound', epoch, by: { id, incarnation } }]);
   }
 </script>
 
@@ -82,22 +67,9 @@
   {/if}
   {#if standing?.logTerms}
     <!-- A committed entry begins the next configuration, whose log is empty again. -->
-    <NodeLog
-      log={{ firstIndex: 1, terms: standing.logTerms.split(' ', MAX_SHOWN_ENTRIES).map(Number), commitIndex: 0 }}
-    />
+    <NodeLog terms={standing.logTerms.split(' ', MAX_SHOWN_ENTRIES).map(Number)} />
   {:else if standing}
     <p class="small muted">Its Raft log is empty. Here, a log only carries the next change of voters.</p>
-  {:else if storeLog}
-    <NodeLog log={storeLog} />
-  {/if}
-  {#if !live && election?.leader === null}
-    <ConfirmButton
-      label="Found a new group"
-      question="If too few voters are left for good, this node can begin a new Raft group. Whatever only the others knew is lost."
-      confirm="Yes, found it"
-      disabled={snapshot.server !== 'connected'}
-      onconfirm={refound}
-    />
   {/if}
 </div>
 

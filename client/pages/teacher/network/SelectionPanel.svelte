@@ -90,7 +90,7 @@
       </h2>
       {#if !direction}{@render close()}{/if}
     </header>
-    {#if node}<NodeBeliefs {node} {snapshot} {classSnapshot} {networkTools} {nameOf} />{/if}
+    {#if node}<NodeBeliefs {node} {snapshot} {nameOf} />{/if}
     {#if !live && nodes.length < classMoment.nodes.length}
       <div class="walls flex-row wrap">
         <Button

@@ -6,7 +6,7 @@
   import { getHidden } from '../../../views/hidden-words.ts';
   import { raftAuthorOf } from './raft-author.ts';
 
-  /** Uploads a student's implementation of Raft, on which all nodes then run the live class's election, and the store. */
+  /** Uploads a student's implementation of Raft, on which all nodes then run the live class's election. */
   interface Props {
     /** The student's Raft that is in use: its `code`, and in `by` the name of its file. Null for the built-in Raft. */
     raft: ProtocolOptions['raft'];

@@ -1,15 +1,7 @@
-import type { ConsensusProtocols } from '#src/protocols/consensus.ts';
-import type { KvOutcome } from '#src/protocols/store/commands.ts';
-import type { ElectionState } from '#src/protocols/raft/annotations.ts';
-import type { AcquireOptions, AcquireOutcome, ReleaseOutcome, FencedWriteOutcome } from '#src/protocols/store/lock.ts';
-import type { CreateOptions } from '#src/protocols/store/client.ts';
 import { consoleEventOf } from '#src/node/trace/console-event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { BoardConsole } from '../board/board-console.ts';
 import type { BoardCalls, StudentNode } from '../student-node.ts';
-
-/** What `election.state()` returns until this tab takes part in an election. */
-const NOBODY_ELECTED: ElectionState = { algorithm: null, role: 'follower', leader: null, term: 0 };
 
 const DEFAULT_TRACE_LIMIT = 1_000;
 
@@ -21,13 +13,6 @@ const DEFAULT_TRACE_LIMIT = 1_000;
 export function consoleOf(studentNode: StudentNode) {
   const { roomConnection, studentFaults } = studentNode;
   const self = () => describeSelf(studentNode);
-  /** Calls the Raft-replicated store or a lock in it, after downloading their code if necessary. */
-  const callConsensus = async <Result = KvOutcome>(
-    operation: (consensus: ConsensusProtocols, onEnd: (end: Result) => void) => void,
-  ) => {
-    const consensus = await studentNode.consensus();
-    return consensus.call<Result>((onEnd) => operation(consensus, onEnd));
-  };
   return {
     help,
     self,
@@ -80,35 +65,6 @@ export function consoleOf(studentNode: StudentNode) {
         replicas: { lww: null, yjs: null, automerge: null },
         ...studentNode.live?.state(),
       }),
-    },
-    election: {
-      use: async (algorithm: string) => (await studentNode.consensus()).elect(algorithm),
-      state: () => studentNode.loadedConsensus?.elections.state() ?? NOBODY_ELECTED,
-    },
-    kv: {
-      put: (key: string, value: Json) => callConsensus(({ kv }, onEnd) => kv.put(key, value, onEnd)),
-      get: (key: string) => callConsensus(({ kv }, onEnd) => kv.get(key, onEnd)),
-      cas: (key: string, from: Json, to: Json) => callConsensus(({ kv }, onEnd) => kv.cas(key, from, to, onEnd)),
-      delete: (key: string) => callConsensus(({ kv }, onEnd) => kv.delete(key, onEnd)),
-    },
-    // A ZooKeeper-like tree in the replicated store.
-    tree: {
-      create: (path: string, value: Json = null, options: CreateOptions = {}) =>
-        callConsensus(({ kv }, onEnd) => kv.tree.create(path, value, options, onEnd)),
-      get: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.get(path, onEnd)),
-      set: (path: string, value: Json) => callConsensus(({ kv }, onEnd) => kv.tree.set(path, value, onEnd)),
-      delete: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.remove(path, /* deep */ false, onEnd)),
-      children: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.children(path, onEnd)),
-      watch: (path: string) => callConsensus(({ kv }, onEnd) => kv.tree.watchOnce(path, onEnd)),
-    },
-    lock: {
-      acquire: (name: string, options: AcquireOptions = {}) =>
-        callConsensus<AcquireOutcome>(({ lock }, onEnd) => lock.acquire(name, options, onEnd)),
-      write: (name: string, token: number, value: Json) =>
-        callConsensus<FencedWriteOutcome>(({ lock }, onEnd) => lock.write(name, token, value, onEnd)),
-      release: (name: string, token: number) =>
-        callConsensus<ReleaseOutcome>(({ lock }, onEnd) => lock.release(name, token, onEnd)),
-      state: async (name: string) => (await studentNode.consensus()).lock.state(name),
     },
     // The open lab: `answer` predicts its outcome, and `choose` makes a decision that it asks of the student.
     lab: {

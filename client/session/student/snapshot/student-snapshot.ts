@@ -23,8 +23,6 @@ export interface SelfView {
   readonly plugged: boolean;
   /** How much of the pause is left. */
   readonly pausedForMs: Milliseconds | null;
-  /** Whether a majority has told this node that it was declared dead. */
-  readonly declaredDead: boolean;
 }
 
 export interface ClocksView {

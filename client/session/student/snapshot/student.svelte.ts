@@ -182,7 +182,6 @@ export class StudentSession implements StudentActions {
         plugged: self.plugged,
         state: studentNode.state(),
         pausedForMs: studentNode.pausedForMs(),
-        declaredDead: studentNode.loadedConsensus?.fencing.isDeclaredDead ?? false,
       },
       imposedFaults: imposedFaultsOf(studentNode),
       mayUnplug: mayPull(roomState),

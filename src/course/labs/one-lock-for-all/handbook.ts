@@ -28,7 +28,7 @@ export default {
     claim:
       'Let n clients contend at once, and each take the lock once. If every waiting client is watching the lock at each release, there are n(n − 1)/2 notifications. If each watches only its predecessor in a queue, there are n − 1.',
     leftOut:
-      'The recipes are ZooKeeper’s, but run on the class’s own store. Only notifications are counted, not the failed attempts and reads that follow them. There are no shared locks or late arrivals.',
+      'The recipes are ZooKeeper’s, but run on your group’s own store. Only notifications are counted, not the failed attempts and reads that follow them. There are no shared locks or late arrivals.',
     arranged:
       'The lab arranges the worst case. A barrier, whose notifications aren’t counted, starts all nodes together. Each holder keeps the lock long enough for the losers to watch it again. Students only choose how long they work.',
   },

@@ -26,7 +26,7 @@ export default {
     claim:
       'In an asynchronous system where one process may crash, no deterministic protocol guarantees agreement, validity and termination together (FLP). Raft stays safe under any delays, but needs a majority with timely messages for progress.',
     leftOut:
-      'Netsplit’s own Raft, which can change its membership, runs on three nodes, without omissions, pauses or drift. Finite runs neither prove safety nor refute liveness.',
+      'Netsplit’s own Raft runs on three fixed nodes, without omissions, pauses or drift. Finite runs neither prove safety nor refute liveness.',
     arranged:
       'After a calm start, links are mostly held up, and one node crashes. A run is stuck unless the rest share a lasting leader by a deadline. Seeds are fixed, so all classes get the same numbers.',
   },

@@ -96,7 +96,7 @@ export default defineLabWith<LabTypes>({
     // Figure 2's Raft isn't safe without its disk, any more than Paxos is.
     const rejoins = assumptions.algorithm === 'Raft' && assumptions.failures === 'come back empty';
     return {
-      setup: `${RULES[assumptions.algorithm]} ${DELAY_TEXTS[assumptions.delays]} ${FAILURE_TEXTS[assumptions.failures]}${rejoins ? ' Unlike in plain Raft, they then join as new members.' : ''}`,
+      setup: `${RULES[assumptions.algorithm]} ${DELAY_TEXTS[assumptions.delays]} ${FAILURE_TEXTS[assumptions.failures]}${rejoins ? ' Unlike in plain Raft, they then no longer vote.' : ''}`,
       question: 'Which promise does it always keep?',
       answers: ANSWERS.map((text) => (text === rightAnswer ? markedRight(text) : text)),
     };

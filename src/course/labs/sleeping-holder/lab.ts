@@ -26,7 +26,7 @@ const isOver = (players: PlayerGroup<LabTypes>) =>
  */
 export default defineLabWith<LabTypes>({
   ...fencing,
-  // The tree is the class's coordination service, like ZooKeeper. It keeps the lock.
+  // The tree is the group's coordination service, like ZooKeeper. It keeps the lock.
   uses: { tree: true },
   settings: { sleepS: setting('Seconds asleep', [1, 14], 14) },
   variants: { 'Asleep for only a second': { sleepS: 1 } },

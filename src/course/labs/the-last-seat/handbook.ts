@@ -29,7 +29,7 @@ export default {
     claim:
       'Operations are invariant confluent if any two states that they reach from a common ancestor, through valid states only, merge into a valid state. Replicas can keep the invariant, stay available and converge without coordination if and only if that holds (Bailis et al.). It doesn’t hold if several replicas may book one seat.',
     leftOut:
-      'The seat is just a CRDT counter, without payment or cancellation. Raft runs a separate race in the whole class’s store, so its winner needn’t have won in the CRDT.',
+      'The seat is just a CRDT counter, without payment or cancellation. Raft runs a separate race among the same nodes, so its winner needn’t have won in the CRDT.',
     arranged:
       'Every replica has the free seat before the partition. The lab cuts off about a third of each team, so the rest are a majority. A node tries to book if its student doesn’t, and the partition heals a few seconds after all have tried.',
   },

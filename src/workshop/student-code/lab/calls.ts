@@ -104,7 +104,7 @@ function callsOf(lab: TeamLab, host: Host, dispatcher: Dispatcher): CallTable {
         dispatcher.remoteCallback(callbackId),
       ),
 
-    /** The class shares a tree of names, like ZooKeeper's. `look` gives all names, and one name's version. */
+    /** The group shares a tree of names, like ZooKeeper's. `look` gives all names, and one name's version. */
     'tree.create': (callbackId, name, nameOptions) =>
       service('tree').create(
         checkedArgument('tree.create', textSchema, name),

@@ -160,8 +160,6 @@ describe('links and nodes', () => {
     ['links', links(rule({ cut: true }), rule({ cut: true }, 1, 9))],
     ['partition', cut([a], [b, STRANGER])],
     ['node', node({ id: STRANGER, slowMs: 5 })],
-    ['election', choose({ election: { algorithm: 'raft', epoch: 1, by: { id: STRANGER, incarnation: 1 } } })],
-    ['refound', { do: 'refound', epoch: 2, by: { id: STRANGER, incarnation: 1 } }],
   ])('%s for a node without a seat is refused with its id', (_what, change) => {
     const { code, message } = refusal(INITIAL_ROOM_STATE, change)!;
     expect([code, message]).toEqual(['unknown-node', expect.stringContaining(STRANGER)]);
@@ -198,8 +196,6 @@ describe('links and nodes', () => {
   });
 });
 
-const BY = { id: a, incarnation: 1 };
-
 describe('choices', () => {
   test('what is named is chosen, all else stays, and taken back the old ones hold again', () => {
     const laid = changed(INITIAL_ROOM_STATE, links(rule({ loss: 0.1 })));
@@ -210,25 +206,12 @@ describe('choices', () => {
     expect(changed(after, restore(2, laid)).choices).toEqual(DEFAULT_OPTIONS);
   });
 
-  test('an election that was begun is not taken back: nodes elect by the newest choice', () => {
-    const election = { algorithm: 'raft', epoch: 2, by: BY } as const;
-    const after = changed(INITIAL_ROOM_STATE, choose({ election, electionSlowness: 4 }));
-    expect(changed(after, restore(1, INITIAL_ROOM_STATE)).choices).toEqual({ ...DEFAULT_OPTIONS, election });
-  });
-
   test('taking back a change of the network leaves hidden what was hidden since', () => {
     const split = changed(INITIAL_ROOM_STATE, { do: 'partition', groups: [[a], [b]], style: 'cut' });
     const hidden = { authors: [a], names: [], words: [] };
     const hiding = changed(split, { do: 'choose', choices: { hidden } });
     const undone = changed(hiding, restore(split.editedIn, INITIAL_ROOM_STATE));
     expect(undone).toMatchObject({ wall: null, choices: { hidden } });
-  });
-
-  test('a configuration that is given up: another is founded', () => {
-    const before = changed(INITIAL_ROOM_STATE, choose({ electionSlowness: 4 }));
-    const { choices } = changed(before, { do: 'refound', epoch: 2, by: BY });
-    const election = { algorithm: 'raft', epoch: 2, by: BY };
-    expect(choices).toEqual({ ...DEFAULT_OPTIONS, electionSlowness: 4, election });
   });
 });
 

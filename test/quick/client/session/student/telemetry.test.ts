@@ -261,7 +261,7 @@ test('TELL-9 a student who looks on gets no answers, choices and reports of a la
     link(tab);
     for (const kind of ['answered', 'told', 'own code'])
       tab.did({ type: 'annotation', protocol: 'traitors', kind, detail: { round: 1 } });
-    tab.did({ type: 'annotation', protocol: 'election', kind: 'role', detail: {} });
+    tab.did({ type: 'annotation', protocol: 'raft', kind: 'role', detail: {} });
     settle();
     return eventsOf(tab).map((event) => event.type === 'annotation' && event.kind);
   };

@@ -49,10 +49,10 @@ test('a picture follows what happens until somebody moves it or selects an event
   view.scrollBackByPx(Infinity);
   expect([view.isFollowingPresent, Math.round(view.x(10_000))]).toEqual([false, 10]);
   view.followPresent(true);
-  const [first, last] = [told.events[5]!, told.events[70]!];
-  view.bringIntoView([last, first]);
+  const event = told.events[5]!;
+  view.bringIntoView(event);
   expect(view.isFollowingPresent).toBe(false);
-  expect(view.from < first.at && last.at < view.to).toBe(true);
+  expect(view.from < event.at && event.at < view.to).toBe(true);
 });
 
 test('ticks are round, count from the first event, and are labelled as exactly as they need', () => {

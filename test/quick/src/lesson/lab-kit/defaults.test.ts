@@ -169,7 +169,14 @@ test('during a round, the projector shows no report, body or crash, and a phone 
 test('a crashed node’s last message arrives, and it stays crashed and in its group after a reload', () => {
   const cluster = orderedCluster({ nodes: 4, protocols: (node) => node.add(protocolDefinitionOf(passItOn)) });
   const group = idsOf(cluster);
-  const assignment = { number: 1, group, gone: [], secret: {}, settings: defaultSettings(passItOn) };
+  const assignment = {
+    number: 1,
+    group,
+    startingGroup: group,
+    gone: [],
+    secret: {},
+    settings: defaultSettings(passItOn),
+  };
   stepAll(cluster, (node) => node.assign(assignment));
   step(cluster, 0, (node) => node.choose('first', idOf(cluster, 1)));
   cluster.time.runFor(1_000);
@@ -198,7 +205,9 @@ test('after `crash`, a node sends, asks, reports and handles nothing', () => {
   const protocols = (node: Node) => node.add(protocolDefinitionOf({ ...passItOn, create }));
   const cluster = orderedCluster({ nodes: 2, protocols });
   const group = idsOf(cluster);
-  stepAll(cluster, (node) => node.assign({ number: 1, group, gone: [], secret: {}, settings: {} }));
+  stepAll(cluster, (node) =>
+    node.assign({ number: 1, group, startingGroup: group, gone: [], secret: {}, settings: {} }),
+  );
   cluster.time.runFor(1_000);
 
   expect(annotationsOf(cluster, 'told', 0).map(({ detail }) => detail['crashed'])).toEqual([true]);

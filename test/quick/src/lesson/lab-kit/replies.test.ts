@@ -3,6 +3,8 @@ import { protocolDefinitionOf } from '#src/lesson/lab-kit/lab-node.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { courseLab } from '../../../../support/simulated/course-lab.ts';
 import { at, idOf, orderedCluster, step } from '../../../../support/simulated/clusters.ts';
+import { hostsOf } from '../../../../support/simulated/hosts.ts';
+import type { Host } from '#src/node/runtime/host.ts';
 
 const lab = await courseLab('all-or-nothing');
 
@@ -13,10 +15,24 @@ test.each([
   ['a node of another team answers for Ben, who votes no', OUTSIDER, false, false],
   ['a teammate answers for Ben, who votes no', CLEO, false, false],
 ])('a reply only counts from the node that was asked: %s', (_what, liar, bensVote, commits) => {
-  const cluster = orderedCluster({ nodes: 4, protocols: (node) => node.add(protocolDefinitionOf(lab)) });
+  const hosts: ReadonlyMap<string, Host<unknown>>[] = [];
+  const cluster = orderedCluster({
+    nodes: 4,
+    protocols(node) {
+      hosts.push(hostsOf(node));
+      return node.add(protocolDefinitionOf(lab));
+    },
+  });
   const team = [COORDINATOR, BEN, CLEO];
   const group = team.map((index) => idOf(cluster, index));
-  const part = { number: 1, group, gone: [], secret: {}, settings: { ...defaultSettings(lab), mayVoteNo: true } };
+  const part = {
+    number: 1,
+    group,
+    startingGroup: group,
+    gone: [],
+    secret: {},
+    settings: { ...defaultSettings(lab), mayVoteNo: true },
+  };
   for (const index of team) step(cluster, index, (node) => node.assign(part));
   step(cluster, COORDINATOR, (node) => node.choose('begin', true));
   cluster.time.runFor(200);
@@ -25,7 +41,7 @@ test.each([
   step(cluster, BEN, (node) => node.choose('vote', bensVote));
   step(cluster, CLEO, (node) => node.choose('vote', true));
   cluster.time.runFor(5_000);
-  expect(at(cluster, COORDINATOR).host.disk.get('1/commit')).toBe(commits);
+  expect(hosts[COORDINATOR]!.get(lab.name)!.disk.get('1/commit')).toBe(commits);
 });
 
 test('in all-or-nothing, a request from a node of another team never reaches the player', () => {
@@ -33,7 +49,7 @@ test('in all-or-nothing, a request from a node of another team never reaches the
   const assign = (index: number, team: readonly number[]) => {
     const group = team.map((member) => idOf(cluster, member));
     step(cluster, index, (node) =>
-      node.assign({ number: 1, group, gone: [], secret: {}, settings: defaultSettings(lab) }),
+      node.assign({ number: 1, group, startingGroup: group, gone: [], secret: {}, settings: defaultSettings(lab) }),
     );
   };
   assign(BEN, [COORDINATOR, BEN, CLEO]);

@@ -51,8 +51,6 @@ describe('a moment of a recording', () => {
   });
 });
 
-const FOLLOWER = { configuration: '1.a.1', algorithm: 'raft', role: 'follower', term: 1, leader: null };
-
 describe('this moment', () => {
   const node = (id: NodeId, change: Partial<ObservedNode> = {}): ObservedNode => {
     const there = { isSimulated: false, plugged: true, present: true, watched: true, state: 'joined' } as const;
@@ -71,22 +69,10 @@ describe('this moment', () => {
       conditions: [{ id: B, slowMs: 9, driftPpm: 0 }],
     };
     const links = [ends];
-    const classMoment = liveMoment({ nodes: [node(A), node(B)], links }, roomState, LESSON, 60);
+    const classMoment = liveMoment({ nodes: [node(A), node(B)], links }, roomState, 60);
     expect(classMoment.nodes.map(({ condition }) => condition)).toEqual([{}, { slowMs: 9 }]);
     const ways = { aToB: { blackhole: true }, bToA: { blackhole: true, latencyMs: 10 } };
     expect(classMoment.links).toEqual([{ ...links[0], ...ways }]);
     expect(classMoment).toMatchObject({ walls: [roomState.wall], latestChange: 'slows' });
-  });
-
-  test('whoever is not heard leads nobody: a tab that was killed never said that it stopped', () => {
-    const past = new TraceBuilder().did(A, 0, { type: 'start' });
-    past.annotate(A, 1, 'election', 'role', FOLLOWER);
-    const roleOf = (change: Partial<ObservedNode>) => {
-      const seen = { nodes: [node(A, change)], links: [] };
-      return liveMoment(seen, INITIAL_ROOM_STATE, past.traceIndex(), 60).nodes[0]!.electionState?.role;
-    };
-    // Without a server, it still reports its state.
-    expect(roleOf({ present: false, state: 'isolated' })).toBe('follower');
-    expect([roleOf({ state: null }), roleOf({ state: 'crashed' })]).toEqual([undefined, undefined]);
   });
 });

@@ -45,16 +45,19 @@ describe('of random executions, with pauses, crashes, lost messages and copies,'
   });
 
   test('TRACE-5 with holes order is missed at most, never invented, and both ends agree', () => {
+    const OPPOSITE = { before: 'after', after: 'before', equal: 'equal', concurrent: 'concurrent' };
     let missed = 0;
     for (const [seed, { truth, mayMiss }] of runs.entries()) {
       const random = new Random(`holes ${seed}`);
       const kept = [...truth.events.entries()].filter(() => random.next() < 0.5);
       const index = indexOf(...kept.map(([, event]) => event));
+      const cones = new Map(kept.map(([position, event]) => [position, index.cone(event)]));
       for (const [b, event] of kept) {
-        const cone = index.cone(event);
+        const cone = cones.get(b)!;
         for (const [a, other] of kept) {
-          const said = index.order(other, event);
-          if (said !== cone.orderOf(other)) expect.fail(`seed ${seed}: ${a} to ${b}`);
+          const said = cone.orderOf(other);
+          const isSaidFromOtherEnd = cones.get(a)!.orderOf(event) === OPPOSITE[said];
+          if (!isSaidFromOtherEnd) expect.fail(`seed ${seed}: ${a} to ${b}`);
           if (said === truth.order(a, b)) continue;
           expect([said, mayMiss]).toEqual(['concurrent', true]);
           missed += 1;
@@ -96,7 +99,7 @@ describe('by hand', () => {
     const index = indexOf(b2, a2, c1, a1, b1);
     expect(past(index, b2)).toEqual([b1, a1, a2]);
     expect(future(index, a1)).toEqual([b2, a2]);
-    expect([a1, a2, c1].map((event) => index.order(event, b1))).toEqual(Array(3).fill('concurrent'));
+    expect([a1, a2, c1].map((event) => index.cone(b1).orderOf(event))).toEqual(Array(3).fill('concurrent'));
     expect([index.add({ ...a1 }), index.eventsOf(A)]).toEqual([false, [a1, a2]]);
   });
 
@@ -121,5 +124,5 @@ test('in a lecture, a chain of messages shows the order although no clock holds 
   const heard = events.find(({ type, node }) => type === 'receive' && node === end.id)!;
   const sent = events.find(({ type, node }) => type === 'send' && !(node in heard.vector))!;
   const index = indexOf(...events);
-  expect([index.order(sent, heard), index.cone(sent).orderOf(heard)]).toEqual(['before', 'after']);
+  expect([index.cone(heard).orderOf(sent), index.cone(sent).orderOf(heard)]).toEqual(['before', 'after']);
 });

@@ -2,8 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { Random } from '#src/node/runtime/random.ts';
 import { ByTime } from '#src/node/trace/by-time.ts';
 import type { EventBody, TraceEvent } from '#src/node/trace/event.ts';
-import { StateAnnotations } from '#src/node/trace/state-annotations.ts';
-import { MAX_TRACKED_NODES } from '#src/node/trace/metrics.ts';
 import { ObservedClock } from '#src/node/trace/observed-clock.ts';
 import { extraLevelsOf, samplingLevelOf, type BatchSummary } from '#src/node/trace/batch-summary.ts';
 import { LOST_AFTER_MS, TraceIndex } from '#src/node/trace/trace-index.ts';
@@ -192,20 +190,6 @@ describe('what is kept', () => {
     expect([traceIndex.size, traceIndex.timeRange]).toEqual([10, { from: 20, to: 29 }]);
     expect(flightsAt(traceIndex, 40)).toHaveLength(10);
     expect(traceIndex.linkOpenAt(A, B, 15)).toBe(true);
-  });
-
-  test('a node’s last annotation stands, at any time, of so many nodes', () => {
-    const annotations = new StateAnnotations('election', 'role');
-    const annotation = (incarnation: TracedIncarnation, at: number, term: number, kind = 'role') =>
-      annotations.add(incarnation.did(at, { type: 'annotation', protocol: 'election', kind, detail: { term } }));
-    const a = new TracedIncarnation(A);
-    annotation(a, 30, 2);
-    annotation(a, 10, 1);
-    annotation(a, 12, 9, 'vote');
-    expect([5, 15, 99].map((at) => annotations.at(A, at))).toEqual([undefined, { term: 1 }, { term: 2 }]);
-    for (let i = 1; i <= MAX_TRACKED_NODES; i++) annotation(new TracedIncarnation(testNodeId(i)), 1, 1);
-    const lastNodes = [MAX_TRACKED_NODES - 1, MAX_TRACKED_NODES];
-    expect(lastNodes.map((i) => annotations.at(testNodeId(i), 99))).toEqual([{ term: 1 }, undefined]);
   });
 
   test('things by time are what a sorted array would be', () => {

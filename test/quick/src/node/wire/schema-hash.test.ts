@@ -12,8 +12,7 @@ import { boardProtocolOf } from '#src/protocols/board/board.ts';
 import { logPartSchema, observerSyncSchema } from '#src/protocols/board/messages.ts';
 import { MAX_PATH_LENGTH, MAX_VALUE_BYTES } from '#src/protocols/store/commands.ts';
 import { gridRaft } from '#src/protocols/raft/grid/grid-raft.ts';
-import { raftProtocol } from '#src/protocols/raft/reconfigurable-raft.ts';
-import { Tree } from '#src/protocols/store/tree.ts';
+import { STORE_PROTOCOL } from '#src/protocols/store/store.ts';
 import { timeSync } from '#src/protocols/timesync/time-sync.ts';
 import { eventSchema } from '#src/node/trace/event-schema.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
@@ -81,7 +80,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, observerSyncSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 58, signaling.SIGNALING_VERSION, 'b5bd470732db3049'] as const),
+    ...(['signaling', 59, signaling.SIGNALING_VERSION, '0045670484f5b322'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
@@ -94,7 +93,6 @@ const formats: readonly [name: string, version: number, of: number, hash: string
 ];
 
 // The messages of a protocol don't depend on what it's built on.
-const elections = raftProtocol(new Tree());
 const overlay = overlayProtocol({ classSize: () => 1, contacts: () => [], choose() {} }, () => false);
 const board = boardProtocolOf([]);
 
@@ -103,7 +101,7 @@ type Spoken = Pick<typeof board, 'name' | 'version' | 'lane'> & { readonly schem
 /** Each with its version, its hash, and the limits that its schema depends on. */
 const protocols: readonly [Spoken, version: number, hash: string, limits?: readonly number[]][] = [
   [membership, 6, '3e4d291824224c2e'],
-  [elections, 14, 'b74525e412e6de6b', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
+  [STORE_PROTOCOL, 1, '62249c729bc613f0', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
   [gridRaft, 3, 'f3e766dcc0c109d6'],
   [broadcasts, 1, 'd22b7e4e860a4bac', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],

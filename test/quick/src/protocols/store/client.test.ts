@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { MAX_OPEN_CALLS, CALL_TIMEOUT_MS } from '#src/protocols/store/client.ts';
-import { MAX_VALUE_BYTES, refusal } from '#src/protocols/store/commands.ts';
+import { DONE, MAX_VALUE_BYTES, refusal } from '#src/protocols/store/commands.ts';
 import type { Json } from '#src/node/vocabulary.ts';
 import { at, indexesOf, reload, split } from '../../../../support/simulated/clusters.ts';
 import {
@@ -14,20 +14,20 @@ import {
   storeCluster,
 } from '../../../../support/simulated/store-cluster.ts';
 
-const DONE = { ok: true };
 const found = (value: Json) => ({ ok: true, value });
 
 test('any node may write, and all read what was put; null deletes', () => {
   const cluster = storeCluster();
   const value = { a: 1, b: [2] };
-  const ends = startPut(cluster, 3, 'x/y', value);
+  const ends = startPut(cluster, 3, 'x', value);
   // It's put as it was.
   value.b.push(3);
   expect(outcomeOf(cluster, ends)).toEqual(DONE);
-  for (const index of indexesOf(cluster)) expect(get(cluster, index, 'x/y')).toEqual(found({ a: 1, b: [2] }));
-  const cas = (from: Json) => call(cluster, 1, (kv, onEnd) => kv.cas('x/y', from, null, onEnd));
+  for (const index of indexesOf(cluster)) expect(get(cluster, index, 'x')).toEqual(found({ a: 1, b: [2] }));
+  const cas = (from: Json) =>
+    call(cluster, 1, (client, onEnd) => client.execute({ kind: 'put', path: '/x', from, value: null }, onEnd));
   expect([cas({ a: 1 }), cas({ b: [2], a: 1 })]).toEqual([refusal('no-match'), DONE]);
-  expect(get(cluster, 2, 'x/y')).toEqual(found(null));
+  expect(get(cluster, 2, 'x')).toEqual(found(null));
 });
 
 describe('every call ends once', () => {
@@ -44,14 +44,6 @@ describe('every call ends once', () => {
     cluster.time.runFor(3 * CALL_TIMEOUT_MS);
     expect(ends).toHaveLength(1);
   });
-
-  test('also if its node crashes: nobody can know what became of it', async () => {
-    const cluster = storeCluster();
-    const store = at(cluster, 1);
-    const ends = store.call((onEnd) => store.kv.put('x', 1, onEnd));
-    cluster.members[1]!.crash();
-    expect(await ends).toEqual({ unknown: true });
-  });
 });
 
 test('KV-3, KV-10 a write is retried until the next leader answers, and takes effect once', () => {
@@ -59,13 +51,13 @@ test('KV-3, KV-10 a write is retried until the next leader answers, and takes ef
   const leader = leaderOf(cluster)!;
   const client = (leader + 1) % 5;
   startPut(cluster, client, 'x', 0);
-  const numbered = ask(cluster, client, ({ tree }, onEnd) => tree.create('/n-', null, { numbered: true }, onEnd));
+  const numbered = ask(cluster, client, (storeClient, onEnd) => storeClient.create('/n-', { numbered: true }, onEnd));
   cluster.time.runFor(35);
   cluster.members[leader]!.crash();
   expect(outcomeOf(cluster, numbered)).toEqual(found('/n-0000000000'));
   expect(
     at(cluster, leaderOf(cluster)!)
-      .kv.stateMachine.childrenOf('/')
+      .store.tree.childrenOf('/')
       .filter((name) => name.startsWith('n-')),
   ).toHaveLength(1);
 });
@@ -93,14 +85,16 @@ test('KV-16 a leader tells its own user of nothing that its disk hasn’t got ye
 
 test('what is no key or no value is refused at once, after the call', () => {
   const cluster = storeCluster();
-  const keys = ['', 'k'.repeat(129), '\ud800', 7 as unknown as string];
+  const keys = ['a/', 'k'.repeat(129), '\ud800'];
   const circle: unknown[] = [];
   circle.push(circle);
   const values = [undefined, NaN, () => 1, 1n, circle, 'v'.repeat(MAX_VALUE_BYTES), '\udfff'] as Json[];
   const bad = keys.flatMap((key) => [startPut(cluster, 1, key, 1), startGet(cluster, 1, key)]);
-  const unfit = values.map((value) => ask(cluster, 1, (kv, onEnd) => kv.cas('x', value, 1, onEnd)));
+  const unfit = values.map((value) =>
+    ask(cluster, 1, (client, onEnd) => client.execute({ kind: 'put', path: '/x', from: 1, value }, onEnd)),
+  );
   expect([...bad, ...unfit].flat()).toEqual([]);
   cluster.time.runFor(0);
-  expect(bad).toEqual(bad.map(() => [refusal('bad-key')]));
+  expect(bad).toEqual(bad.map(() => [refusal('bad-path')]));
   expect(unfit).toEqual(unfit.map(() => [refusal('bad-value')]));
 });

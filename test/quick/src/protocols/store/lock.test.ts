@@ -9,17 +9,8 @@ import {
   type FencedWriteOutcome,
 } from '#src/protocols/store/lock.ts';
 import type { Json } from '#src/node/vocabulary.ts';
-import {
-  annotationsOf,
-  at,
-  idOf,
-  indexesOf,
-  reload,
-  sendsOf,
-  split,
-  step,
-} from '../../../../support/simulated/clusters.ts';
-import { type StoreCluster, storeCluster } from '../../../../support/simulated/store-cluster.ts';
+import { annotationsOf, at, indexesOf, reload, sendsOf, split, step } from '../../../../support/simulated/clusters.ts';
+import { leaderOf, type StoreCluster, storeCluster } from '../../../../support/simulated/store-cluster.ts';
 
 const LEASE_MS = 1_000;
 const lease = { leaseMs: LEASE_MS };
@@ -32,10 +23,13 @@ const OVER_MS = 2 * LEASE_MS;
 
 /** Nodes with locks. Node 0 leads. */
 function lockCluster(): StoreCluster {
-  const cluster = storeCluster();
-  step(cluster, 0, ({ elections }) => elections.elect());
-  cluster.time.runFor(1_000);
-  return cluster;
+  for (let seed = 1; ; seed++) {
+    const cluster = storeCluster({ seed });
+    if (leaderOf(cluster) !== 0) continue;
+    // The others hear of it with its next heartbeat.
+    cluster.time.runFor(200);
+    return cluster;
+  }
 }
 
 /** All outcomes that are ever reported for this call. There must be exactly one. */
@@ -77,15 +71,14 @@ describe('who holds the lock', () => {
     expect(ends).toEqual([{ ok: true, token: 3 }]);
   });
 
-  test('LOCK-2 if several nodes ask at once, one gets the lock and the others hear who has it', () => {
+  test('LOCK-2 if several nodes ask at once, one gets the lock and the others hear that it’s held', () => {
     const cluster = lockCluster();
     const ends = indexesOf(cluster).map((index) => acquire(cluster, index, { ...lease, waitMs: 300 }));
     cluster.time.runFor(LEASE_MS);
     const [holder, ...others] = holdersOf(cluster);
     expect([others, ends[holder!]]).toEqual([[], [{ ok: true, token: 1 }]]);
-    const why = `${idOf(cluster, holder!)} holds the lock with token 1.`;
     const refused = ends.flat().filter((end) => 'reason' in end);
-    expect(refused).toEqual(Array(4).fill({ ok: false, reason: 'held', why }));
+    expect(refused).toEqual(Array(4).fill({ ok: false, reason: 'held' }));
   });
 
   test('a lock that is renewed stays with its holder', () => {
@@ -156,7 +149,7 @@ describe('who holds the lock', () => {
     expect(holdersOf(cluster)).toEqual([1]);
     split(cluster, [1]);
     cluster.time.runFor(OVER_MS);
-    expect(annotationsOf(cluster, 'lost')).toMatchObject([{ detail: { token: 1, why: 'expired' } }]);
+    expect(annotationsOf(cluster, 'lost')).toMatchObject([{ detail: { token: 1 } }]);
   });
 
   test('a holder that slept looks at its clock before it does anything else', () => {
@@ -166,7 +159,7 @@ describe('who holds the lock', () => {
     cluster.time.runFor(OVER_MS);
     expect(annotationsOf(cluster, 'lost')).toEqual([]);
     cluster.members[1]!.resume();
-    expect(annotationsOf(cluster, 'lost')).toMatchObject([{ detail: { token: 1, why: 'expired' } }]);
+    expect(annotationsOf(cluster, 'lost')).toMatchObject([{ detail: { token: 1 } }]);
   });
 
   test('a lock is free as soon as it is released; only its holder can release it', () => {
@@ -189,18 +182,6 @@ describe('who holds the lock', () => {
     expect(holdersOf(cluster)).toEqual([]);
     expect(hold(cluster, 1)).toBe(2);
   });
-
-  test('a node that was declared dead loses its locks, waits for none and writes nothing', () => {
-    const cluster = lockCluster();
-    hold(cluster, 1);
-    const waiting = acquire(cluster, 1, {}, 'window');
-    at(cluster, 1).kv.isDeclaredDead = () => true;
-    at(cluster, 1).lock.dropAllLocks();
-    const refused = [waiting, write(cluster, 1, 1, 'late'), acquire(cluster, 1)];
-    cluster.time.runFor(LEASE_MS);
-    expect(refused).toMatchObject(Array(3).fill([{ reason: 'declared-dead' }]));
-    expect(annotationsOf(cluster, 'lost')).toMatchObject([{ detail: { token: 1, why: 'declared-dead' } }]);
-  });
 });
 
 describe('what the lock guards', () => {
@@ -217,8 +198,7 @@ describe('what the lock guards', () => {
     cluster.time.runFor(CHANGE_MS);
     const answer = { newest: 2, unchecked: { ok: true } };
     expect(inTime).toEqual([{ ok: true, token: 2, ...answer }]);
-    const why = 'Token 1 is stale: the lock has been given away with token 2.';
-    expect(late).toEqual([{ ok: false, reason: 'stale-token', why, token: 1, ...answer }]);
+    expect(late).toEqual([{ ok: false, reason: 'stale-token', token: 1, ...answer }]);
     for (const index of indexesOf(cluster))
       expect(at(cluster, index).lock.state('door')).toMatchObject({ value: 'in time', unchecked: 'late' });
   });
@@ -258,7 +238,7 @@ describe('every call ends', () => {
     expect(ends).toMatchObject([[{ reason: 'no-leader' }], [{ reason: 'no-leader' }], [{ unknown: true }]]);
   });
 
-  test('with a sentence, where it asks for too much', () => {
+  test('with a reason, where it asks for too much', () => {
     const cluster = lockCluster();
     hold(cluster, 1);
     const refused = [

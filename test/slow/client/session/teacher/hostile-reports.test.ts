@@ -15,7 +15,8 @@ import { TracedIncarnation } from '../../../../support/traces/incarnation.ts';
 import { SIMULATED_LABS } from '../../../../support/simulated/lab-variants.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { tries } from '../../../../support/tries.ts';
-import type { ReportedFields } from '#src/lesson/lab-kit/report.ts';
+import { CAUSE } from '#src/lesson/lab-kit/cause.ts';
+import { detailOfReport, REPORT_KIND, type ReportedFields, uncheckedFieldsIn } from '#src/lesson/lab-kit/report.ts';
 import { actorsIn } from '#src/room/slides/view.ts';
 import { NOTHING_IMAGINED, slidesOf } from '#src/lesson/lab-kit/telling.ts';
 import { FRAMES, layOut } from '#client/views/slides/layout/panels.ts';
@@ -56,6 +57,20 @@ const UNLIKELY = [
 const changed = (reported: ReportedFields, to: (field: string) => ReportedFields[string]): ReportedFields =>
   Object.fromEntries(Object.keys(reported).map((field) => [field, to(field)]));
 
+/** Makes the last player hostile: its reports reach the teacher's page with what `forge` returns instead of the truth. */
+function withLiar(forge: (reported: ReportedFields, self: string) => ReportedFields): Partial<RoundConditions> {
+  let liar: string | undefined;
+  return {
+    onProgress: ({ groups }) => (liar = groups.flat().at(-1)),
+    onEvent(event) {
+      if (event.type !== 'annotation' || event.kind !== REPORT_KIND || event.node !== liar) return;
+      // Besides the reported fields, `detail` names the round and the message that caused the report.
+      const { round, [CAUSE]: _cause, ...truth } = event.detail;
+      Object.assign(event, { detail: { ...detailOfReport(forge(uncheckedFieldsIn(truth) ?? {}, liar)), round } });
+    },
+  };
+}
+
 /** Plays a round, which the teacher ends if it takes too long. */
 async function play(name: string, some: Partial<RoundConditions>) {
   const lab = withSystemModels(await guardedLab(name));
@@ -74,9 +89,10 @@ const problemsOf = (activity: LabWithResult) =>
 test.each(TEAM_LABS)('LAB-12 $name goes on without a node that reports nonsense', async ({ name }) => {
   const place = TEAM_LABS.findIndex((lab) => lab.name === name);
   for (const nonsense of NONSENSE.filter((_, i) => (place + i) % tries(NONSENSE.length, 1) === 0)) {
-    const { stuckStep, groups, activity } = await play(name, {
-      forgeReport: (reported) => changed(reported, () => nonsense),
-    });
+    const { stuckStep, groups, activity } = await play(
+      name,
+      withLiar((reported) => changed(reported, () => nonsense)),
+    );
     expect([stuckStep, problemsOf(activity), groups.length > 0]).toEqual([null, [], true]);
   }
 });
@@ -84,7 +100,10 @@ test.each(TEAM_LABS)('LAB-12 $name goes on without a node that reports nonsense'
 test.each(TEAM_LABS)('$name has a result, whatever a node reports', async ({ name }) => {
   const { next } = new Random(name);
   const unlikely = () => UNLIKELY[Math.floor(next() * UNLIKELY.length)]!;
-  const { activity } = await play(name, { forgeReport: (reported) => changed(reported, unlikely) });
+  const { activity } = await play(
+    name,
+    withLiar((reported) => changed(reported, unlikely)),
+  );
   expect(problemsOf(activity)).toEqual([]);
 });
 
@@ -109,9 +128,9 @@ test.each(SIMULATED_LABS)('the live pictures of $name keep a node that the lab c
 });
 
 test('a node that says that it heard the rumour from itself doesn’t freeze the page', async () => {
-  const forgeReport = (reported: ReportedFields, self: string) => ({ ...reported, heardInRound: 59, heardFrom: self });
+  const liar = withLiar((reported, self) => ({ ...reported, heardInRound: 59, heardFrom: self }));
   const lab = await guardedLab('rumours');
-  const { groups, seenOf } = playRound(lab, defaultSettings(lab), 1, { ...CLASS, forgeReport, keepsTrace: true });
+  const { groups, seenOf } = playRound(lab, defaultSettings(lab), 1, { ...CLASS, ...liar, keepsTrace: true });
   const [tree] = slidesOf(lab, seenOf(groups as PlayerGroups<AnyLabTypes>), NOTHING_IMAGINED)!;
   expect(layOut(tree!.panels, FRAMES.slide, { cast: [] }).marks).toContainEqual(
     expect.objectContaining({ text: 'round 59' }),

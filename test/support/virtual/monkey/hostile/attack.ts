@@ -25,7 +25,7 @@ export interface Attack {
   readonly moves: readonly HostileMove[];
 }
 
-const OTHER_ACTIVITIES = ['class lab', 'board', 'broadcasts', 'leader'];
+const OTHER_ACTIVITIES = ['class lab', 'board', 'broadcasts'];
 
 /** Enough for every lab, so that no simulated student has to join. */
 const STUDENTS = 7;

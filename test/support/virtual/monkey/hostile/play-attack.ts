@@ -10,9 +10,9 @@ import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 /** The teacher and all other students behave, so whatever goes wrong is the work of the hostile one. */
 
 /** What is attacked outside the labs and the board. `slow/class/live-monkey.test.ts` attacks the live class. */
-const PROTOCOLS = { broadcasts: 'broadcast', leader: 'election' };
+const PROTOCOLS = { broadcasts: 'broadcast' };
 
-/** Long enough for a broadcast or an election. */
+/** Long enough for a broadcast. */
 const STEP_MS: Milliseconds = 5_000;
 
 export async function playAttack(attack: Attack): Promise<Run> {
@@ -34,7 +34,6 @@ export async function playAttack(attack: Attack): Promise<Run> {
 }
 
 async function attackProtocol(attacked: AttackedRoom, activity: keyof typeof PROTOCOLS): Promise<void> {
-  if (activity === 'leader') await attacked.honest[0]!.act(({ netsplit }) => netsplit.election.use('raft'));
   await attacked.pass(STEP_MS);
   for (const [index, moment] of MOMENTS.entries()) {
     attacked.strike(moment, PROTOCOLS[activity]);
