@@ -23,11 +23,12 @@ const PLAIN_WORDS = /^[a-z][\w ]*$/i;
  * The fields that protocols use to route a message, or to match it with a round or a request. If they were changed, no
  * node would accept the message.
  */
-const ROUTING_FIELDS = ['type', 'what', 'to', 'number', 'run', 'round', 'id'];
+const ROUTING_FIELDS = ['type', 'number', 'run', 'round', 'id'];
 
 /**
  * Makes one node Byzantine, by altering its messages where they're received. A lie is a valid message with changed
- * values: an earlier one from the same field, the next number, or no instead of yes. Each receiver may get a different
+ * values: an earlier one from the same field, the next number, another of the field's options, or no instead of
+ * yes. Each receiver may get a different
  * lie, or none.
  */
 export class LieInjector {
@@ -35,6 +36,8 @@ export class LieInjector {
   readonly #random: Random;
   /** A field's key is its path: the protocol, and the message types and field names that lead to it, with spaces. */
   readonly #recentValues = new Map<string, unknown[]>();
+  /** For each text that a schema lists as an option, such as a colour: the next option in that list. */
+  readonly #otherOptions = new Map<string, string>();
   readonly #strategies = new Map<string, (typeof STRATEGIES)[number]>();
 
   constructor(isLiar: (id: NodeId) => boolean, random: Random) {
@@ -48,6 +51,8 @@ export class LieInjector {
     const withLies = (definition: AnyDefinition): AnyDefinition => ({
       ...definition,
       create: (host) => {
+        for (const options of picklistsIn(definition.schema))
+          options.forEach((option, i) => this.#otherOptions.set(option, options[(i + 1) % options.length]!));
         const protocol = definition.create(host);
         const receive = protocol.receive.bind(protocol);
         protocol.receive = (from: NodeId, message: unknown) => {
@@ -100,20 +105,27 @@ export class LieInjector {
     if (strategy === 'repeats') return recentValues[this.#random.below(recentValues.length)];
     if (typeof value === 'boolean') return !value;
     if (typeof value === 'number') return value + 1;
-    return typeof value === 'string' && PLAIN_WORDS.test(value) ? `not ${value}` : value;
+    if (typeof value !== 'string') return value;
+    // Any text outside a field's options would fail the schema, and the lie would only be a lost message.
+    return this.#otherOptions.get(value) ?? (PLAIN_WORDS.test(value) ? `not ${value}` : value);
   }
 }
 
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- reason: the messages of any protocol can be altered
 type AnyDefinition = ProtocolDefinition<any, any>;
 
-/**
- * Adds a message's type to its path, because fields of different types of message are unrelated. Protocols name the
- * type in `type`, `what` or `to`.
- */
+/** Adds a message's type to its path, because fields of different types of message are unrelated. */
 function pathWithType(path: string, value: unknown): string {
-  const { type, what, to } = value as { readonly [field: string]: unknown };
-  return `${path} ${type ?? what ?? to ?? ''}`;
+  const { type } = value as { readonly [field: string]: unknown };
+  return `${path} ${type ?? ''}`;
+}
+
+/** The options of every field in a schema that takes one of a few texts. */
+function picklistsIn(schema: unknown): (readonly string[])[] {
+  if (typeof schema !== 'object' || schema === null) return [];
+  const { type, options, entries, wrapped, item } = schema as { readonly [part: string]: unknown };
+  if (type === 'picklist') return [(options as unknown[]).filter((option) => typeof option === 'string')];
+  return [...Object.values(options ?? {}), ...Object.values(entries ?? {}), wrapped, item].flatMap(picklistsIn);
 }
 
 const hasNothingToAlter = (value: unknown): boolean =>
