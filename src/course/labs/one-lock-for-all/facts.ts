@@ -65,7 +65,11 @@ export interface LockFacts extends Facts {
 
 export function analyse({ groups: [players], settings, historyOf }: Seen<LabTypes>): LockFacts {
   const { reports } = historyOf(players);
-  const releasedAt = ({ reportedAt }: PlayerView<LabTypes>) => reportedAt.hasHadLock ?? 0;
+  // A node repeats its reports after a reload, so only the first one has the time of its release.
+  const releasedAt = (player: PlayerView<LabTypes>) =>
+    reports.find(({ id, reported }) => id === player.id && reported.hasHadLock)?.at ??
+    player.reportedAt.hasHadLock ??
+    0;
   const turns = players.filter(({ reported }) => reported.hasHadLock).sort((a, b) => releasedAt(a) - releasedAt(b));
   const countBefore = (holder: PlayerView<LabTypes>, node: NodeId) =>
     reports.findLast(({ id, at }) => id === node && at < releasedAt(holder) - CLOCK_ERROR_MS)?.reported
