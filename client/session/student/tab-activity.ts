@@ -438,8 +438,10 @@ export class TabActivity {
     this.#runLab();
   }
 
+  /** Retries too, for as long as a lab needs it: a node only joins its group's store once its lab runs. */
   async #fetchBoard(): Promise<void> {
-    if (await this.#tab.openBoard().catch(() => null)) this.#runLab();
+    const open = async () => this.#teamLab?.lab.uses?.board && this.#tab.openBoard();
+    if (await retryDownload(this.#tab.roomConnection.timers, URGENT_DOWNLOAD_RETRY_MS, open)) this.#runLab();
   }
 
   async #fetchSimulator(): Promise<void> {

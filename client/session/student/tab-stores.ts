@@ -27,12 +27,15 @@ export class TabStores {
     timers.after(0, () => this.closeEndedRound());
   }
 
-  /** A round may have ended while the node was down. Its lab doesn't run then, and can't delete its store. */
+  /** Call it when the room's state has changed. A round may also have ended while the node was down. */
   closeEndedRound(): void {
     const { roomState } = this.#tab.roomConnection;
     // A reloaded page begins with version 0, until it hears from the server.
     if (roomState.version === 0) return;
-    const round = teamLabOf(roomState.lesson)?.number ?? null;
-    this.#tab.node?.dispatch(() => this.current?.closeAllBut(round));
+    const activity = teamLabOf(roomState.lesson);
+    this.#tab.node?.dispatch(() => {
+      if (activity?.phase === 'result') this.current?.end(activity.number);
+      else this.current?.closeAllBut(activity?.number ?? null);
+    });
   }
 }

@@ -15,6 +15,9 @@ export const MAX_TIMERS = 10_000;
 /** A paused node buffers a few seconds of a busy link. Further frames are lost, as in a real network stack. */
 export const MAX_BACKLOG_BYTES = 16 * 1024 * 1024;
 
+/** A new disk isn't empty for long, so it gets this key. No protocol's key begins with a slash. */
+const AMNESIA_KEY = '/amnesia';
+
 /**
  * Runs a node's protocols, which share its links, its disk and its logical clocks. A `Node` is one incarnation: it
  * lasts from a start to a stop or crash, and a restart makes a new one.
@@ -23,8 +26,9 @@ export const MAX_BACKLOG_BYTES = 16 * 1024 * 1024;
  * end. What it stores is written atomically, and its messages wait for that write (`outbox.ts`).
  */
 export class Node implements TransportListener {
-  /** Whether it has restarted with an empty disk, or with none. It may then have forgotten what it has promised. */
+  /** Whether it has ever restarted with an empty disk, or with none. It may then have forgotten what it had promised. */
   readonly hasAmnesia: boolean;
+  readonly hasDisk: boolean;
   readonly #environment: Environment;
   readonly #protocols = new Map<string, HostedProtocol>();
   /** Counts the frames that were dropped before their protocol was known. */
@@ -55,7 +59,9 @@ export class Node implements TransportListener {
     this.#stamper = new Stamper(environment);
     this.#inbox = new Inbox(environment.room, this.#protocols);
     this.#outbox = new Outbox(environment, this.#stamper);
-    this.hasAmnesia = environment.incarnation > 1 && this.#outbox.store.keys('').length === 0;
+    const { store } = this.#outbox;
+    this.hasDisk = environment.disk !== undefined;
+    this.hasAmnesia = (environment.incarnation > 1 && store.keys('').length === 0) || store.get(AMNESIA_KEY) === true;
   }
 
   /** Creates a protocol, which starts when the node does. On a running node, call this within `extend`. */
@@ -108,6 +114,7 @@ export class Node implements TransportListener {
     const storedKeys = this.#outbox.store.keys(''); // Every key has the empty prefix.
     this.#outbox.run(() => {
       this.#stamper.record({ type: 'start' });
+      if (this.hasAmnesia && disk) this.#outbox.store.put(AMNESIA_KEY, true);
       if (incarnation > 1 && disk) this.#stamper.record({ type: 'restart', entries: storedKeys.length });
       for (const { protocol } of this.#protocols.values()) protocol.start();
       // An earlier incarnation may have stored data of a protocol that doesn't run now. Keys are `<protocol>/<key>`.

@@ -4,8 +4,10 @@ import type { Command, Entry, Host, Messages, Player } from './contract.ts';
 
 /**
  * Raft: leader election and log replication, with the names of figure 2 in its paper (Ongaro and Ousterhout, 2014).
- * Students write the same in a project, and this is its model solution. The set of nodes never changes, and the log is
- * never compacted. `member.ts` runs it for a lab's group, and `grid/grid-raft.ts` for the live class.
+ * Every phone runs it: `grid/grid-raft.ts` for the live class, and `member.ts` for a lab's group. It's also the model
+ * solution of the students' project. The set of nodes never changes, and the log is never compacted.
+ *
+ * No variable has a node's role. It leads while `leader` is itself, and is a candidate while it counts its votes.
  *
  * It keeps the invariants of figure 3:
  * - Each term has one leader at most.
@@ -62,7 +64,7 @@ export default function raft(host: Host): Player {
 
   const resetElectionTimer = () => setTimer(MIN_ELECTION_TIMEOUT_MS * (1 + host.random()), becomeCandidate);
 
-  /** Becomes or stays a follower, and restarts the election timeout. `newLeader` is null if no leader is known. */
+  /** Stops leading, notes who leads instead (null if that isn't known), and restarts the election timeout. */
   const follow = (newLeader: NodeId | null) => {
     if (leader === self) host.report({ leads: false });
     leader = newLeader;
@@ -89,6 +91,7 @@ export default function raft(host: Host): Player {
     const countVotes = () => {
       if (currentTerm === request.term && leader !== self && votesGranted > group.length / 2) becomeLeader();
     };
+    // `ask` sends a request, and calls back once at most, with its reply.
     for (const id of others)
       host.ask(id, 'vote', request, (reply) => {
         observeTerm(reply.term);
@@ -116,7 +119,7 @@ export default function raft(host: Host): Player {
     for (const id of others) sendAppendEntries(id, inFlight.has(id) ? 0 : MAX_ENTRIES_PER_REQUEST);
   };
 
-  /** Batches new entries: they wait until at most half of the followers have a request in flight. */
+  /** New entries wait until at most half of the followers have a request in flight, so that they share the next one. */
   const sendNewEntries = () => {
     if (inFlight.size > others.length / 2) return;
     for (const id of others) if (!inFlight.has(id) && matchIndex.get(id)! < log.length) sendAppendEntries(id);
@@ -140,6 +143,7 @@ export default function raft(host: Host): Player {
         advanceCommitIndex();
         sendNewEntries();
       } else if (nextIndex.get(id) === prevIndex + 1) {
+        // Their logs differ at prevIndex, and no other reply has moved nextIndex since. So try from further back.
         nextIndex.set(id, Math.max(1, prevIndex - BACK_UP_BY));
         sendAppendEntries(id);
       }

@@ -10,7 +10,7 @@ import { EMPTY_STATE, loadState, saveState } from './stored-state.ts';
 const MAX_DOUBLINGS = 3;
 
 /** For this long after a message from its leader, a member ignores candidates. */
-const LEADER_STICKINESS_MS: Milliseconds = 450;
+const RECENT_LEADER_MS: Milliseconds = 450;
 
 /** A leader only counts as the leader while a majority has answered it within this time (etcd's CheckQuorum). */
 const CHECK_QUORUM_MS: Milliseconds = 500;
@@ -47,8 +47,8 @@ const RESERVED_ENTRIES = 250;
  */
 export const MAX_TERM_JUMP = 1_000_000;
 
-/** Each of 24 members may have a few dozen reads open. Further ones are dropped, and their clients retry. */
-const MAX_PENDING_READS = 1_024;
+/** A member's further reads are dropped, and it retries them. All that are open get their replies in one step. */
+const MAX_PENDING_READS_PER_MEMBER = 64;
 
 type Rpc = 'vote' | 'append';
 
@@ -81,6 +81,7 @@ export interface RaftStatus {
 
 /** A read, with the number of requests that the leader had sent, and the length of its log, when the read came. */
 interface PendingRead {
+  readonly reader: NodeId;
   readonly requestCount: number;
   readonly logLength: number;
   readonly onReady: () => void;
@@ -90,8 +91,8 @@ interface PendingRead {
  * Runs `election-and-replication.ts` on one node of a fixed group. It gives that Raft a disk, timers and messages, and
  * applies its committed entries to a state machine. From Raft's dissertation (Ongaro, 2014), it adds:
  *
- * - Leader stickiness (section 4.2.3). A node that was cut off comes back with a high term, which would depose a leader
- *   that everybody else can reach. So a member ignores candidates as long as it leads, or gets its leader's heartbeats.
+ * - Leader stickiness (section 4.2.3). A node that can't hear the leader keeps asking for votes, which would depose a
+ *   leader that all others can hear. So a member ignores candidates as long as it leads, or gets its leader's heartbeats.
  * - Reads that don't enter the log (section 6.4).
  *
  * It records its role, votes and log in the trace, from which `simulator/checkers/raft-invariants.ts` checks safety.
@@ -142,7 +143,7 @@ export class RaftMember {
   /** The leader, if this node has heard from it so recently that nobody else is likely to have been elected. */
   get recentLeader(): NodeId | null {
     if (this.#role === 'leader') return this.#isLeaderWithQuorum ? this.#self : null;
-    return this.#now - this.#leaderContactAt < LEADER_STICKINESS_MS * this.#options.slowdown() ? this.#leader : null;
+    return this.#now - this.#leaderContactAt < RECENT_LEADER_MS * this.#options.slowdown() ? this.#leader : null;
   }
 
   /** Whether this member leads, and has committed an entry of its term. Only then has it applied all earlier ones. */
@@ -165,9 +166,14 @@ export class RaftMember {
    * Calls back once the leader's state machine is safe to read: it has applied all that is in the log now, and a
    * majority has confirmed that there's no newer leader. It never calls back if this member ceases to lead first.
    */
-  whenReadable(onReady: () => void): void {
-    if (this.#pendingReads.length >= MAX_PENDING_READS) return;
-    this.#pendingReads.push({ requestCount: this.#requestCount, logLength: this.#persisted.log.length, onReady });
+  whenReadable(reader: NodeId, onReady: () => void): void {
+    if (this.#pendingReads.filter((read) => read.reader === reader).length >= MAX_PENDING_READS_PER_MEMBER) return;
+    this.#pendingReads.push({
+      reader,
+      requestCount: this.#requestCount,
+      logLength: this.#persisted.log.length,
+      onReady,
+    });
     // Otherwise heartbeats are under way already, and all reads that come meanwhile share the next ones.
     if (this.#pendingReads.length === 1) this.#sendHeartbeats();
     this.#serveReads();

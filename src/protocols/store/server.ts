@@ -70,7 +70,9 @@ export class StoreServer {
     const tree = this.#tree;
     if (!this.#raft.isServing) return respond(null);
     if (operation.kind === 'read')
-      return this.#raft.whenReadable(() => respond({ ok: true, value: tree.read(operation.path) as unknown as Json }));
+      return this.#raft.whenReadable(nodeIdIn(client), () =>
+        respond({ ok: true, value: tree.read(operation.path) as unknown as Json }),
+      );
     if (operation.kind !== 'watch') return this.#write({ client, number, operation }, respond);
     const { path, version } = operation;
     const hasChanged = () => (tree.entryAt(path)?.version ?? 0) !== version;

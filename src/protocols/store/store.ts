@@ -21,9 +21,6 @@ export interface StoreOptions {
   readonly hasAmnesia: boolean;
 }
 
-/** The disk has this key if the node abstains. */
-const ABSTAINS_KEY = 'abstains';
-
 /**
  * One node's part in the store of a fixed group:
  *
@@ -37,7 +34,7 @@ export class Store implements Protocol<StoreMessage> {
   /** This node's own copy. It may be behind. */
   readonly tree = new Tree();
   /** Whether this node is only a client. Its `raft` doesn't run then, and its `tree` stays empty. */
-  abstains = false;
+  readonly abstains: boolean;
   readonly #host: Host<StoreMessage>;
   readonly #options: StoreOptions;
   readonly #rpc: Rpc;
@@ -51,6 +48,7 @@ export class Store implements Protocol<StoreMessage> {
     const rpc = new Rpc(host, round);
     this.#host = host;
     this.#options = options;
+    this.abstains = options.hasAmnesia;
     this.#rpc = rpc;
     this.raft = new RaftMember({
       host,
@@ -65,10 +63,7 @@ export class Store implements Protocol<StoreMessage> {
   }
 
   start(): void {
-    const host = this.#host;
-    if (this.#options.hasAmnesia) host.disk.put(ABSTAINS_KEY, true);
-    this.abstains = host.disk.get(ABSTAINS_KEY) === true;
-    if (this.abstains) host.record('abstains', {});
+    if (this.abstains) this.#host.record('abstains', {});
     else this.raft.start();
   }
 

@@ -58,7 +58,7 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
       caughtBy: majorityWithAmnesia,
       withFaultsOff: 'missed',
     },
-    'if (this.#options.hasAmnesia)',
-    'if (false)',
+    'this.abstains = options.hasAmnesia;',
+    'this.abstains = false;',
   ),
 ];

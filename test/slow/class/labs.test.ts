@@ -59,12 +59,18 @@ test('KV-19 each team has a store of its own, and none is left after the lab, ev
     expect([owners.length, ...new Set(owners)]).toEqual([ids.length, expect.toBeOneOf(ids)]);
   }
 
+  const traffic = () => students.map(({ content }) => content.netsplit.metrics()['raft']);
+  await absent!.reload();
+  await room.pass(3_000);
+  const duringResult = traffic();
+  await room.pass(5_000);
+  expect(traffic()).toEqual(duringResult);
+
   await absent!.act(({ netsplit }) => netsplit.crash());
   await teacher.order(({ close }) => close());
   await room.pass(1_000);
   await absent!.reload();
   await room.pass(3_000);
-  const traffic = () => students.map(({ content }) => content.netsplit.metrics()['raft']);
   const before = traffic();
   await room.pass(5_000);
   expect(traffic()).toEqual(before);

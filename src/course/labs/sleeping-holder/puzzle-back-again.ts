@@ -13,7 +13,7 @@ export default {
   hint: 'Write 2 must be saved without its writer hearing ‘done’, and a late ‘done’ is lost if its sender restarts. Then keep the next retry back until write 1 is in.',
   explanation:
     'The storage saved write 2, but its writer never heard ‘done’. The restart wiped the storage’s memory of that request, so it took a late retry for a new write. Here that repaired the file, but it could as well have destroyed newer data. Deduplication only survives a crash if it’s saved with the data.',
-  settings: { sleepS: 14 },
+  settings: { sleepS: 11 },
   nodeCount: 3,
   seed: 7,
   // The newer write only comes back after the lab's last step, so the nodes keep running.

@@ -11,7 +11,7 @@ export default {
     'A writer got the lock with fencing token 1, and fell asleep. Its lease expired, and the other writer got token 2. Now both write to the storage, which rejects a token that is lower than one it has seen.',
   hint: 'The storage knows nothing about locks. It only knows the writes that have reached it.',
   explanation: 'The storage only rejects a fencing token if it has already seen a higher one.',
-  settings: { sleepS: 12 },
+  settings: { sleepS: 9 },
   nodeCount: 3,
   seed: 7,
   // `uncheckedStaleCount` counts the writes that arrived after one with a higher token.
