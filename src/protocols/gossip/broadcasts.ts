@@ -8,14 +8,14 @@ import {
   type ReplicaKey,
   replicaKeyOf,
   vectorByNode,
+  type VersionVector,
 } from '../../node/replica.ts';
 import type { Host } from '../../node/runtime/host.ts';
 import type { Protocol, ProtocolDefinition } from '../../node/runtime/protocol.ts';
-import type { Json, NodeId } from '../../node/vocabulary.ts';
+import type { NodeId } from '../../node/vocabulary.ts';
 import { decoderOf, encodeBody, encodedBytes } from '../../node/wire/frame.ts';
-import { isJson, payloadSchema } from '../../node/wire/schema.ts';
-import type { Fork } from './forks.ts';
-import { causalEditSchema, gossipSchema, type WireMessage } from './messages.ts';
+import { isJson, jsonSchema } from '../../node/wire/schema.ts';
+import { causalEditSchema, type EditCount, gossipSchema, type WireMessage } from './messages.ts';
 import { GossipStack } from './stack.ts';
 
 /**
@@ -28,15 +28,30 @@ import { GossipStack } from './stack.ts';
 export const MAX_PAYLOAD_BYTES = 64 * 1024;
 
 /**
- * What one incarnation of a node may broadcast, and the whole class. An author's quota follows from its own broadcasts
- * alone, so all nodes refuse the same ones.
+ * What an author may broadcast: 1 MB in a node's first incarnation, half of that in its second, and so on. That's about
+ * 5 MB for a node in all. It follows from the author's own broadcasts alone, so all nodes refuse the same ones.
  */
-export const MAX_KEPT_BYTES = { byAuthor: 2 * 1024 ** 2, byClass: 32 * 1024 ** 2 };
+export const shareBytesOf = ({ incarnation }: Pick<Replica, 'incarnation'>): number => 1024 ** 2 / incarnation;
 
-/** A broadcast's share of those quotas, besides its content: its signature, and what a node keeps about it. */
+/** The most for the whole class. A node stops broadcasting earlier, so that those still fit which are on their way. */
+export const MAX_CLASS_BYTES = { own: 24 * 1024 ** 2, others: 32 * 1024 ** 2 };
+
+/** A broadcast's part of those quotas, besides its content: its signature, and what a node keeps about it. */
 const OVERHEAD_BYTES = 500;
 
-export const broadcastSchema = v.object({ ...causalEditSchema.entries, payload: payloadSchema(MAX_PAYLOAD_BYTES) });
+/** A payload is kept as text, because a clever one would take fifty times as much memory once it's parsed. */
+const jsonTextSchema = v.pipe(
+  v.string(),
+  v.maxLength(MAX_PAYLOAD_BYTES),
+  v.check((text) => v.is(v.pipe(v.string(), v.parseJson(), jsonSchema), text), 'not plain JSON'),
+);
+
+export const broadcastSchema = v.object({
+  ...causalEditSchema.entries,
+  /** What its author had seen before a restart, and hasn't got back. It may be lost for good, so nobody waits for it. */
+  forgotten: causalEditSchema.entries.causes,
+  json: jsonTextSchema,
+});
 type Broadcast = v.InferOutput<typeof broadcastSchema>;
 const decodeBroadcast = decoderOf(broadcastSchema);
 
@@ -44,7 +59,8 @@ export interface Delivery {
   /** `node.incarnation.number` */
   readonly id: string;
   readonly from: NodeId;
-  readonly payload: Json;
+  /** The payload, as JSON. */
+  readonly json: string;
   /** For each node, how many of its broadcasts the writer knew of, this one included. */
   readonly vector: { readonly [node: NodeId]: number };
 }
@@ -52,6 +68,8 @@ export interface Delivery {
 export class Broadcasts implements Protocol<WireMessage> {
   /** Called once for each broadcast, this node's own included, in causal order. */
   onDeliver: (delivery: Delivery) => void = () => {};
+  /** What this node knew of at its last broadcast. A tab keeps it over a restart, so that its vectors only rise. */
+  known: readonly EditCount[] = [];
   readonly #host: Host<WireMessage>;
   readonly #banned = new Set<NodeId>();
   readonly #seen = new Map<ReplicaKey, number>();
@@ -60,7 +78,7 @@ export class Broadcasts implements Protocol<WireMessage> {
 
   constructor(host: Host<WireMessage>) {
     this.#host = host;
-    this.#stack = this.#newStack([]);
+    this.#stack = this.#newStack();
   }
 
   /** How much of the class's quota is used. */
@@ -78,21 +96,22 @@ export class Broadcasts implements Protocol<WireMessage> {
       throw new TypeError(
         'Only plain JSON fits into a broadcast: null, true, false, finite numbers, text, and arrays and objects of these. No key may be ‘constructor’, ‘prototype’ or ‘__proto__’. Take out everything else.',
       );
-    if (encodedBytes(payload) > MAX_PAYLOAD_BYTES)
+    const json = JSON.stringify(payload);
+    if (encodedBytes(json) > MAX_PAYLOAD_BYTES)
       throw new RangeError(`A broadcast may have up to ${MAX_PAYLOAD_BYTES / 1024} kB. Send it in parts.`);
     const self = { node: this.#host.self, incarnation: this.#host.incarnation };
     if (self.incarnation > MAX_WRITING_INCARNATION)
       throw new Error(`This node has started more than ${MAX_WRITING_INCARNATION} times. Broadcast from a new tab.`);
 
-    const others = [...this.#seen].filter(([author]) => author !== replicaKeyOf(self));
-    const causes = others.map(([author, count]) => ({ ...parseReplicaKey(author), count }));
+    const causes = countsOf(this.#seen).filter((cause) => replicaKeyOf(cause) !== replicaKeyOf(self));
     const number = tick(new Map(this.#seen), replicaKeyOf(self));
-    const bytes = encodeBody({ ...self, number, causes, payload });
-    const problem = this.#whyNoRoomFor(self, [bytes]);
+    const forgotten = this.known.filter((each) => each.count > (this.#seen.get(replicaKeyOf(each)) ?? 0));
+    const broadcast = { ...self, number, causes, forgotten: forgotten.slice(0, MAX_REPLICAS), json };
+    const bytes = encodeBody(broadcast);
+    const problem = this.#whyNoRoomFor(self, [bytes], MAX_CLASS_BYTES.own);
     if (problem !== null) throw new Error(problem);
-    // It's delivered as others will read it, so the caller can't change it afterwards.
-    const broadcast = decodeBroadcast(bytes)!;
     this.#keep([broadcast], [bytes]);
+    this.known = countsOf(vectorOf(broadcast));
     this.#stack.publish(broadcast, bytes);
     this.onDeliver(deliveryOf(broadcast));
     return idOf(broadcast);
@@ -121,14 +140,14 @@ export class Broadcasts implements Protocol<WireMessage> {
     this.#stack.catchUp();
   }
 
-  #newStack(forks: readonly Fork[]): GossipStack<Broadcast> {
+  #newStack(predecessor?: GossipStack<Broadcast>): GossipStack<Broadcast> {
     return new GossipStack(
       this.#host,
       {
         decodeEdit: decodeBroadcast,
         mayWrite: () => true,
         isBanned: ({ node }) => this.#banned.has(node),
-        hasRoomFor: ({ wire }) => this.#whyNoRoomFor(wire, wire.edits) === null,
+        hasRoomFor: ({ wire }) => this.#whyNoRoomFor(wire, wire.edits, MAX_CLASS_BYTES.others) === null,
         deliver: ({ batch: { edits, wire } }) => {
           this.#keep(edits, wire.edits);
           for (const broadcast of edits) this.onDeliver(deliveryOf(broadcast));
@@ -138,7 +157,8 @@ export class Broadcasts implements Protocol<WireMessage> {
         onForks: () => this.#renewStack(),
       },
       /* edition */ 0,
-      forks,
+      predecessor?.forks.all ?? [],
+      predecessor,
     );
   }
 
@@ -148,7 +168,7 @@ export class Broadcasts implements Protocol<WireMessage> {
     old.stop();
     this.#seen.clear();
     this.#bytesByAuthor.clear();
-    this.#stack = this.#newStack(old.forks.all);
+    this.#stack = this.#newStack(old);
     for (const { wire, edits } of old.log) if (this.#stack.restore(wire, edits)) this.#keep(edits, wire.edits);
     this.#stack.start();
   }
@@ -161,12 +181,12 @@ export class Broadcasts implements Protocol<WireMessage> {
     this.#bytesByAuthor.set(author, (this.#bytesByAuthor.get(author) ?? 0) + costOf(encodings));
   }
 
-  #whyNoRoomFor(author: Replica, encodings: readonly Uint8Array[]): string | null {
+  #whyNoRoomFor(author: Replica, encodings: readonly Uint8Array[], maxClassBytes: number): string | null {
     const usedBytes = this.#bytesByAuthor.get(replicaKeyOf(author));
-    if ((usedBytes ?? 0) + costOf(encodings) > MAX_KEPT_BYTES.byAuthor)
-      return `This node has broadcast ${MAX_KEPT_BYTES.byAuthor / 1024 ** 2} MB, which is its share. Restart it to get another.`;
+    if ((usedBytes ?? 0) + costOf(encodings) > shareBytesOf(author))
+      return `This would exceed the node’s share of ${Math.floor(shareBytesOf(author) / 1024)} kB. Restart it to get another, smaller one.`;
     const isOneTooMany = usedBytes === undefined && this.#bytesByAuthor.size === MAX_REPLICAS;
-    if (isOneTooMany || this.keptBytes + costOf(encodings) > MAX_KEPT_BYTES.byClass)
+    if (isOneTooMany || this.keptBytes + costOf(encodings) > maxClassBytes)
       return 'The class has broadcast as much as a tab can keep. Removing a student frees their share.';
     return null;
   }
@@ -180,10 +200,17 @@ function idOf({ node, incarnation, number }: Broadcast): string {
   return `${node}.${incarnation}.${number}`;
 }
 
+function countsOf(seen: VersionVector): EditCount[] {
+  return [...seen].map(([author, count]) => ({ ...parseReplicaKey(author), count }));
+}
+
+function vectorOf({ node, incarnation, number, causes, forgotten }: Broadcast): VersionVector {
+  const counts = [...causes, ...forgotten, { node, incarnation, count: number }];
+  return new Map(counts.map((each) => [replicaKeyOf(each), each.count]));
+}
+
 function deliveryOf(broadcast: Broadcast): Delivery {
-  const { node, number, causes, payload } = broadcast;
-  const seen = new Map(causes.map((cause) => [replicaKeyOf(cause), cause.count]));
-  return { id: idOf(broadcast), from: node, payload, vector: vectorByNode(seen.set(replicaKeyOf(broadcast), number)) };
+  return { id: idOf(broadcast), from: broadcast.node, json: broadcast.json, vector: vectorByNode(vectorOf(broadcast)) };
 }
 
 export const broadcasts: ProtocolDefinition<WireMessage, Broadcasts> = {

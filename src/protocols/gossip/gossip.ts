@@ -76,6 +76,7 @@ export class Gossip<B extends Batch> {
   /** The batches that wait for a cause, each with the function that cancels its timeout. */
   readonly heldBack = new Map<Arrival<B>, Cancel>();
   readonly #host: GossipHost<B>;
+  #releaseTimer: Cancel | null = null;
 
   constructor(host: GossipHost<B>) {
     this.#host = host;
@@ -140,7 +141,7 @@ export class Gossip<B extends Batch> {
     // A repair may be old news to everybody else, so it isn't pushed on. Those who lack it will send digests.
     if (!isRepair) this.#push(batch, from);
     // Held batches may have waited for this one. They get a step of their own, so that this sender isn't charged for them.
-    if (this.heldBack.size > 0) this.#host.after(0, () => this.#releaseHeldBack());
+    if (this.heldBack.size > 0) this.#releaseTimer ??= this.#host.after(0, () => this.#releaseHeldBack());
   }
 
   #sendDigest(to: NodeId, occasion: DigestOccasion): void {
@@ -164,6 +165,7 @@ export class Gossip<B extends Batch> {
   }
 
   #releaseHeldBack(): void {
+    this.#releaseTimer = null;
     for (const [arrival, cancelTimeout] of this.heldBack) {
       if (!isDeliverable(arrival.batch, this.seen)) continue;
       cancelTimeout();

@@ -49,6 +49,9 @@ export interface Application<Edit extends CausalEdit> {
   onForks(newForks: readonly Fork[], from: NodeId): void;
 }
 
+/** All that a neighbour needs to send if it may only read. */
+const READERS_MESSAGES = new Set<WireMessage['type']>(['digest', 'checksum', 'graft', 'prune']);
+
 export class GossipStack<Edit extends CausalEdit> {
   readonly forks: Forks;
   readonly #host: Host<WireMessage>;
@@ -67,7 +70,14 @@ export class GossipStack<Edit extends CausalEdit> {
   #cachedDigest: { readonly logLength: number; readonly digest: Digest } | null = null;
   #isStopped = false;
 
-  constructor(nodeHost: Host<WireMessage>, application: Application<Edit>, edition: number, forks: readonly Fork[]) {
+  /** @param predecessor it hands on its quotas, because otherwise a neighbour could refill its own by forking */
+  constructor(
+    nodeHost: Host<WireMessage>,
+    application: Application<Edit>,
+    edition: number,
+    forks: readonly Fork[],
+    predecessor?: GossipStack<Edit>,
+  ) {
     const host = {
       self: nodeHost.self,
       neighbours: () => nodeHost.neighbours(),
@@ -87,7 +97,8 @@ export class GossipStack<Edit extends CausalEdit> {
       deliver: (arrival) => this.#deliver(arrival),
     });
     this.forks = new Forks(this.#chains, forks);
-    this.#syncQuotas = new SyncQuotas(host);
+    this.#syncQuotas = predecessor ? predecessor.#syncQuotas : new SyncQuotas(host);
+    this.#syncQuotas.noteEmptyLog();
     this.#holdBackQuotas = new HoldBackQuotas(host, this.#gossip.heldBack);
     this.#window = new SendWindow(host, {
       beforeFlush: () => this.#signOwnEdits(),
@@ -107,7 +118,6 @@ export class GossipStack<Edit extends CausalEdit> {
   }
 
   start(): void {
-    for (const neighbour of this.#host.neighbours()) this.#syncQuotas.neighbourUp(neighbour);
     this.#gossip.syncEverySecond();
   }
 
@@ -157,25 +167,23 @@ export class GossipStack<Edit extends CausalEdit> {
 
   receive(from: NodeId, message: WireMessage): void {
     if ((message.edition ?? 0) !== this.#edition) return;
-    switch (message.type) {
-      case 'digest':
-        return this.#receiveDigest(from, message);
-      case 'checksum':
-        return this.#pacing.receiveChecksum(from, message.checksum);
-      case 'graft':
-      case 'prune':
-        return this.#receiveGraftOrPrune(from, message);
-    }
-    if (!this.#application.mayWrite(from)) return;
+    if (!this.#application.mayWrite(from) && !READERS_MESSAGES.has(message.type)) return;
     switch (message.type) {
       case 'push':
         return this.#receivePush(from, message);
+      case 'digest':
+        return this.#receiveDigest(from, message);
       case 'repair':
         return this.#receiveRepair(from, message);
-      case 'offer':
-        return this.#receiveOffer(from, message);
       case 'evidence':
         return this.receiveEvidence(from, message.heads);
+      case 'checksum':
+        return this.#pacing.receiveChecksum(from, message.checksum);
+      case 'offer':
+        return this.#receiveOffer(from, message);
+      case 'graft':
+      case 'prune':
+        return this.#receiveGraftOrPrune(from, message);
     }
   }
 

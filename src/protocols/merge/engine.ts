@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { integerBetween } from '../../node/wire/bounds.ts';
 import type { HybridTime } from '../../node/clocks/hybrid.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
-import { decodeBody, encodedBytes } from '../../node/wire/frame.ts';
+import { encodedBytes } from '../../node/wire/frame.ts';
 import {
   fieldIdOf,
   editIdSchema,

@@ -46,10 +46,11 @@ export const gossipScenario: Scenario<GossipNode, BroadcastAction> = {
     const { time } = run.cluster;
     const living = survivors(run);
     const typist = living[run.random.below(living.length)];
+    if (typist === undefined) return;
     time.after(CATCHING_UP_MS, () => {
       for (const { machine } of living) machine.protocols.losesRepairs = true;
     });
-    for (let nth = 0; typist && nth < TYPING.count; nth++)
+    for (let nth = 0; nth < TYPING.count; nth++)
       time.after(CATCHING_UP_MS + nth * TYPING.everyMs, () =>
         broadcastAndRecord(run, typist.index, FIRST_HEALED_VALUE + nth),
       );

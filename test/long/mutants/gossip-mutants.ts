@@ -52,8 +52,8 @@ export const GOSSIP_MUTANTS: readonly Mutant[] = [
   /** A broadcast names none of those that its author had received as its causes. */
   textMutant(
     inGossip('causal-forgets-what-it-heard', 'broadcasts.ts', scenario('causal'), 'caught'),
-    'number, causes, payload });',
-    'number, causes: [], payload });',
+    '{ ...self, number, causes,',
+    '{ ...self, number, causes: [],',
   ),
 
   /** Edits are delivered before those that their authors had seen, which may still be on their way. */

@@ -15,11 +15,11 @@ test('a broadcast’s vector counts what its writer had delivered, and goes on c
   await cem.act(({ session }) => session.unplug());
 
   expect(await vectorAt(ben, await broadcast(ada))).toEqual([1, 0, 0]);
-  const second = await broadcast(ben);
-  expect(await vectorAt(ada, second)).toEqual([1, 1, 0]);
+  expect(await vectorAt(ada, await broadcast(ben))).toEqual([1, 1, 0]);
+  // With both others unplugged, Ben can't get the earlier broadcasts back.
+  await ada.act(({ session }) => session.unplug());
   await ben.reload();
   await ben.isInside();
-  await vectorAt(ben, second);
   expect(await vectorAt(ben, await broadcast(ben))).toEqual([1, 2, 0]);
   const apart = await broadcast(cem);
   await cem.act(({ session }) => session.plug());

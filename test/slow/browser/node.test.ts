@@ -201,6 +201,7 @@ describe('a node in a tab, over plain http', () => {
     late = await classroom.enter(classroom.joinUrl, (page) => page.route(PAGE, (route) => route.abort()));
     others.push(late);
     await fullMesh(all());
+    await isHeard(others[0]!, 'so that all fetch the code for broadcasts');
     // Otherwise the teacher's page could introduce them.
     await teacher.close();
     await classroom.server.kill('SIGKILL');

@@ -58,6 +58,10 @@ export class SyncQuotas {
     this.#quotaOf(neighbour);
   }
 
+  noteEmptyLog(): void {
+    this.#logBytes = 0;
+  }
+
   noteRestored(batch: WireBatch): void {
     this.#logBytes += bytesOf(batch);
   }
@@ -78,7 +82,7 @@ export class SyncQuotas {
 
   /** The reply to a neighbour whose digest lacks these batches. */
   repairsFor(neighbour: NodeId, missing: readonly WireBatch[]): WireMessageOf<'repair'>[] {
-    // A node only loses batches in a crash, which closes its links. So this digest is out of date, or a lie.
+    // A crash would have closed the link. So this digest is out of date, a lie, or knows of a ban before this node does.
     if (missing.some((batch) => this.#repairs.hasConfirmed(neighbour, batch))) return [];
     const candidates = splitIntoMessages(missing.slice(0, MAX_REPAIR_MESSAGES * MAX_MESSAGE_ITEMS), bytesOf);
     const wanted = candidates.slice(0, MAX_REPAIR_MESSAGES).flat();

@@ -80,7 +80,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     [linkMessageSchema, observerSyncSchema, [...sampleBatch], sampleChunks.map((chunk) => [...chunk.subarray(0, 9)])],
   ],
   [
-    ...(['signaling', 59, signaling.SIGNALING_VERSION, '0045670484f5b322'] as const),
+    ...(['signaling', 59, signaling.SIGNALING_VERSION, '4362658f63f04339'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
@@ -103,10 +103,10 @@ const protocols: readonly [Spoken, version: number, hash: string, limits?: reado
   [membership, 6, '3e4d291824224c2e'],
   [STORE_PROTOCOL, 1, '62249c729bc613f0', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
   [gridRaft, 3, 'f3e766dcc0c109d6'],
-  [broadcasts, 1, 'd22b7e4e860a4bac', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
+  [broadcasts, 1, 'e01ce58b08a122bf', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 3, 'd4f7201c66a45dc2'],
-  [board, 13, '68fa62750886e8e1'],
+  [board, 13, '84afb2baa4620853'],
 ];
 
 function hashOf(says: readonly unknown[]): string {

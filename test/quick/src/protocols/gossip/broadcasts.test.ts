@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { encodeBody } from '#src/node/wire/frame.ts';
-import { MAX_KEPT_BYTES, MAX_PAYLOAD_BYTES } from '#src/protocols/gossip/broadcasts.ts';
+import { MAX_CLASS_BYTES, MAX_PAYLOAD_BYTES, shareBytesOf } from '#src/protocols/gossip/broadcasts.ts';
 import { MAX_HOLD_MS } from '#src/protocols/gossip/gossip.ts';
 import type { CausalEdit } from '#src/protocols/gossip/messages.ts';
 import { MAX_HELD_PER_NEIGHBOUR } from '#src/protocols/gossip/quotas/hold-back-quotas.ts';
@@ -8,9 +8,10 @@ import { HashChains, signedTextOf } from '#src/protocols/gossip/signatures.ts';
 import { ROOM } from '#src/simulator/machine.ts';
 import { addGossip, type GossipNode } from '#src/simulator/scenarios/gossip.ts';
 import { simulatedSigner } from '#src/simulator/signer.ts';
+import { testNodeId } from '../../../../support/node-ids.ts';
 import { at, idOf, orderedCluster, reload, step } from '../../../../support/simulated/clusters.ts';
 
-const LARGEST = 'x'.repeat(MAX_PAYLOAD_BYTES - 3);
+const LARGEST = 'x'.repeat(MAX_PAYLOAD_BYTES - 5);
 
 /** Two honest nodes. The third only sends what the test makes for it, to the first. */
 function withLiar() {
@@ -18,18 +19,22 @@ function withLiar() {
   cluster.members[2]!.crash();
   const liar = idOf(cluster, 2);
   const chains = new HashChains();
-  function lie(payload: string, { node = liar, incarnation = 1, causes = [] }: Partial<CausalEdit> = {}): void {
+  function lie(
+    payload: string,
+    { node = liar, incarnation = 1, causes = [] }: Partial<CausalEdit> = {},
+    signer = liar,
+  ): void {
     const number = chains.nextHead({ node, incarnation }, []).first;
-    const edits = [encodeBody({ node, incarnation, number, causes, payload })];
+    const edits = [encodeBody({ node, incarnation, number, causes, forgotten: [], json: JSON.stringify(payload) })];
     const head = chains.nextHead({ node, incarnation }, edits);
-    const batch = { ...head, edits, proof: simulatedSigner(liar).sign(`${ROOM}/broadcast ${signedTextOf(head, 0)}`) };
+    const batch = { ...head, edits, proof: simulatedSigner(signer).sign(`${ROOM}/broadcast ${signedTextOf(head, 0)}`) };
     chains.add(batch);
     step(cluster, 0, ({ broadcasts }) => broadcasts.receive(liar, { type: 'push', batches: [batch] }));
   }
   const broadcast = (index: number, payload: unknown) =>
     step(cluster, index, ({ broadcasts }) => broadcasts.broadcast(payload));
-  const payloadsAt = (index: number) => at(cluster, index).delivered.map(({ payload }) => payload);
-  return { cluster, liar, lie, broadcast, payloadsAt };
+  const payloadsAt = (index: number) => at(cluster, index).delivered.map(({ json }): unknown => JSON.parse(json));
+  return { cluster, lie, broadcast, payloadsAt };
 }
 
 test('GOSSIP-3 a node that restarts finds no broadcast on its disk, and gets them all from a neighbour', () => {
@@ -64,31 +69,33 @@ test('GOSSIP-5 a broadcast in another’s name is refused, and doesn’t stand i
 test('GOSSIP-9 a node is told when it has used its share, and all that it did broadcast arrives', () => {
   const { cluster, broadcast, payloadsAt } = withLiar();
   expect(() => {
-    for (let bytes = 0; bytes <= MAX_KEPT_BYTES.byAuthor; bytes += LARGEST.length) broadcast(0, LARGEST);
-  }).toThrow('which is its share');
+    for (let bytes = 0; bytes <= shareBytesOf({ incarnation: 1 }); bytes += LARGEST.length) broadcast(0, LARGEST);
+  }).toThrow('share of 1024 kB');
   cluster.time.runFor(5_000);
-  expect(payloadsAt(1)).toHaveLength(31);
+  expect(payloadsAt(1)).toHaveLength(15);
 });
 
-test('GOSSIP-9 a liar fills a share for each incarnation, up to the class’s, and its removal frees them', () => {
-  const { cluster, liar, lie, broadcast, payloadsAt } = withLiar();
+test('GOSSIP-9 one liar can’t fill the class’s share, and if several do, their removal frees it', () => {
+  const { cluster, lie, broadcast, payloadsAt } = withLiar();
   const { broadcasts } = at(cluster, 0);
+  const liars = Array.from({ length: 12 }, (_, nth) => testNodeId(nth));
   cluster.unlink(0, 1);
   broadcast(0, 'before');
-  for (let incarnation = 1; incarnation <= 18; incarnation++) {
-    for (let nth = 0; nth < 33; nth++) lie(LARGEST, { incarnation });
-    expect(broadcasts.keptBytes).toBeLessThan(Math.min(incarnation * MAX_KEPT_BYTES.byAuthor, MAX_KEPT_BYTES.byClass));
+  for (const node of liars) {
+    for (let incarnation = 1; incarnation <= 16; incarnation++)
+      for (let nth = 0; nth <= 16 / incarnation; nth++) lie(LARGEST, { node, incarnation }, node);
+    if (node === liars[0]) broadcast(0, 'on top');
   }
-  broadcast(0, 'on top');
-  expect(() => broadcast(0, LARGEST)).toThrow('Removing a student');
+  expect(broadcasts.keptBytes).toBeLessThanOrEqual(MAX_CLASS_BYTES.others);
+  expect(() => broadcast(0, 'more')).toThrow('Removing a student');
 
-  for (const index of [0, 1]) step(cluster, index, (protocols) => protocols.broadcasts.ban([liar]));
-  lie('again', { incarnation: 19 });
-  broadcast(0, LARGEST);
+  for (const index of [0, 1]) step(cluster, index, (protocols) => protocols.broadcasts.ban(liars));
+  lie('again', { node: liars[0]!, incarnation: 17 }, liars[0]);
+  broadcast(0, 'after');
   cluster.link(0, 1);
   cluster.time.runFor(1_000);
-  expect(payloadsAt(1)).toEqual(['before', 'on top', LARGEST]);
-  expect(broadcasts.keptBytes).toBeLessThan(2 * LARGEST.length);
+  expect(payloadsAt(1)).toEqual(['before', 'on top', 'after']);
+  expect(broadcasts.keptBytes).toBeLessThan(LARGEST.length);
 });
 
 test('GOSSIP-7 only so many of a neighbour’s batches are held back', () => {

@@ -26,16 +26,17 @@ function textOf(message: GossipMessage<Batch>): string {
 /** The algorithm without its layers, at a node whose neighbours are Ada and Ben. */
 function bare() {
   const time = new VirtualTime();
+  const timers: number[] = [];
   const happenings: string[] = [];
   const gossip = new Gossip<Batch>({
     neighbours: () => [ADA, BEN],
     randomNeighbour: () => BEN,
     send: (to, message) => happenings.push(`to ${to === ADA ? 'Ada' : 'Ben'}: ${textOf(message)}`),
-    after: (delay, callback) => time.after(delay, callback),
+    after: (delay, callback) => (timers.push(delay), time.after(delay, callback)),
     deliver: ({ batch }) => happenings.push(`deliver ${nameOf(batch)}`) > 0,
   });
   const after = (ms: number) => (time.runFor(ms), happenings.splice(0));
-  return { gossip, after };
+  return { gossip, after, timers };
 }
 
 test('GOSSIP-1 a pushed edit is delivered once, and pushed on to the other neighbours', () => {
@@ -70,4 +71,11 @@ test('GOSSIP-4 if a cause doesn’t come, the edit is dropped, and its sender is
   const { gossip, after } = bare();
   gossip.receive(BEN, { type: 'push', batch: edit('b', 1, { a: 1 }) });
   expect([after(MAX_HOLD_MS), gossip.heldBack.size]).toEqual([['to Ben: catch-up digest '], 0]);
+});
+
+test('GOSSIP-7 a paused node’s backlog of edits takes one timer, however long it is', () => {
+  const { gossip, timers } = bare();
+  gossip.receive(BEN, { type: 'push', batch: edit('b', 2) });
+  for (const number of [1, 2, 3]) gossip.receive(ADA, { type: 'push', batch: edit('a', number) });
+  expect(timers).toEqual([MAX_HOLD_MS, 0]);
 });
