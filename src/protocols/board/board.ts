@@ -35,7 +35,7 @@ export class Board implements Protocol<WireMessage> {
   team: readonly NodeId[] | null = null;
   ownName: () => string | undefined = () => undefined;
   readonly self: Replica;
-  readonly host: Host<WireMessage>;
+  readonly #host: Host<WireMessage>;
   readonly storage: BoardStorage;
   readonly telemetry: BoardTelemetry;
   #gossip: GossipStack<WireEdit>;
@@ -44,7 +44,7 @@ export class Board implements Protocol<WireMessage> {
   #engines: readonly BoardEngine[];
   #factories: readonly EngineFactory[];
   /** Ticks even if no running engine uses it, because a later replay of the edits may need it. */
-  readonly #hybridClock = new HybridClock(() => this.host.wallClock());
+  readonly #hybridClock = new HybridClock(() => this.#host.wallClock());
   readonly #capacity = new BoardCapacity(() => ({
     log: this.#log,
     storedBytes: this.storage.bytes,
@@ -56,7 +56,7 @@ export class Board implements Protocol<WireMessage> {
   readonly #listeners = new Set<() => void>();
 
   constructor(host: Host<WireMessage>, factories: readonly EngineFactory[]) {
-    this.host = host;
+    this.#host = host;
     this.self = { node: host.self, incarnation: host.incarnation };
     this.storage = new BoardStorage(host);
     this.telemetry = new BoardTelemetry(host, this);
@@ -112,7 +112,7 @@ export class Board implements Protocol<WireMessage> {
     this.#capacity.assertWritable(this.self, action);
     const seen = new Map(this.#log.seen);
     const number = tick(seen, replicaKeyOf(this.self));
-    const edit = { author: this.self, number, seen, wallClockMs: this.host.wallClock(), action };
+    const edit = { author: this.self, number, seen, wallClockMs: this.#host.wallClock(), action };
     const id = editIdOf(edit);
     const wireEdit = {
       ...this.self,
@@ -127,10 +127,10 @@ export class Board implements Protocol<WireMessage> {
     this.#addToLog(wireEdit);
     const bytes = encodeEdit(wireEdit);
     this.storage.storeOwnEdit(bytes);
-    this.host.record('edit', editAnnotationDetail(this.edition, edit));
+    this.#host.record('edit', editAnnotationDetail(this.edition, edit));
     this.#gossip.publish(wireEdit, bytes);
-    this.host.disk.whenDurable(() => {
-      this.host.record('acknowledged', { edit: id });
+    this.#host.disk.whenDurable(() => {
+      this.#host.record('acknowledged', { edit: id });
       onDurable(id);
     });
     this.#notifyChanged();
@@ -213,7 +213,7 @@ export class Board implements Protocol<WireMessage> {
     this.telemetry.recordArrival(arrival);
     for (const edit of batch.edits)
       for (const { engine, operation } of this.#apply(edit))
-        this.host.record('refused', { peer: from, engine, what: 'operation', bytes: operation!.length });
+        this.#host.record('refused', { peer: from, engine, what: 'operation', bytes: operation!.length });
   }
 
   /**
@@ -254,7 +254,7 @@ export class Board implements Protocol<WireMessage> {
   #dropForked(forks: readonly Fork[], from: NodeId): void {
     for (const fork of forks) {
       this.storage.storeFork(fork);
-      this.host.record('forked', { author: fork[0].node, incarnation: fork[0].incarnation, from });
+      this.#host.record('forked', { author: fork[0].node, incarnation: fork[0].incarnation, from });
     }
     this.#gossip.flush();
     this.#reload();
@@ -263,7 +263,7 @@ export class Board implements Protocol<WireMessage> {
   /** Gives everything on the disk to a new stack, and to an empty log and engines. It was verified before it was stored. */
   #load(): void {
     const { batches, unsigned, forks } = this.storage.load();
-    const gossip = (this.#gossip = new GossipStack(this.host, this.#application, this.edition, forks));
+    const gossip = (this.#gossip = new GossipStack(this.#host, this.#application, this.edition, forks, this.#gossip));
     const ownEdits = unsigned.filter(({ edit }) => edit.node === this.self.node && !gossip.forks.hasForked(edit));
     this.#inTransaction(() => {
       for (const { wire, edits } of batches)
@@ -289,7 +289,7 @@ export class Board implements Protocol<WireMessage> {
   }
 
   #newEngine(factory: EngineFactory): BoardEngine {
-    const { host, self } = this;
+    const [host, self] = [this.#host, this.self];
     return new BoardEngine(factory({ self, wallClock: () => host.wallClock() }), () => host.monotonic());
   }
 

@@ -51,7 +51,7 @@ export const LINK_CLOSED = 'its link closed';
 export class Membership implements Protocol<MembershipMessage> {
   /** Called for each claim that this node is suspected or dead, once it has refuted it. */
   onAccused: (state: MemberState) => void = () => {};
-  readonly host: Host<MembershipMessage>;
+  readonly #host: Host<MembershipMessage>;
   /** Lifeguard's local health: the worse it is, the longer this node waits before it blames another. */
   readonly #health = new LocalHealth();
   readonly #ownStatus: OwnStatus;
@@ -67,7 +67,7 @@ export class Membership implements Protocol<MembershipMessage> {
   #cancelUpdateTimer: Cancel | null = null;
 
   constructor(host: Host<MembershipMessage>) {
-    this.host = host;
+    this.#host = host;
     this.#ownStatus = new OwnStatus(host.incarnation, (status) => host.sign(signedTextOf(host.self, status)));
     this.#beliefs = new Beliefs(
       host.self,
@@ -86,7 +86,7 @@ export class Membership implements Protocol<MembershipMessage> {
 
   /** The first tick comes at a random time, so that nodes don't synchronise. */
   start(): void {
-    this.#tickIn(this.host.random() * TICK_MS);
+    this.#tickIn(this.#host.random() * TICK_MS);
   }
 
   stop(): void {
@@ -101,7 +101,7 @@ export class Membership implements Protocol<MembershipMessage> {
     const senderClaim: MemberClaim = { id: from, state, incarnation, refutations, proof, by: [], heardMs: 0 };
     for (const claim of [senderClaim, ...claims]) {
       // An honest node never forwards a forged claim, so the rest of this message is dropped too.
-      if (this.#isForged(claim)) return this.host.blame(from, 'signature');
+      if (this.#isForged(claim)) return this.#host.blame(from, 'signature');
       this.#learn(claim, from);
     }
     // A roster is the sender's list of all nodes. The listener doesn't get it, because it comes in several parts, and
@@ -164,13 +164,13 @@ export class Membership implements Protocol<MembershipMessage> {
 
   /** All other nodes that this one knows, the dead included. */
   members(): readonly MemberView[] {
-    const now = this.host.monotonic();
+    const now = this.#host.monotonic();
     return [...this.#beliefs.roster].map((member) => member.view(now));
   }
 
   /** Undefined for an unknown node, and for this one. */
   view(id: NodeId): MemberView | undefined {
-    return this.#beliefs.roster.get(id)?.view(this.host.monotonic());
+    return this.#beliefs.roster.get(id)?.view(this.#host.monotonic());
   }
 
   /** `listener` gets the first verdict on each node, and every change. */
@@ -181,7 +181,7 @@ export class Membership implements Protocol<MembershipMessage> {
 
   /** Records in the trace whether the link to a peer goes through the relay server. */
   recordRelayed(peer: NodeId, isRelayed: boolean): void {
-    this.host.record('relayed', { peer, isRelayed });
+    this.#host.record('relayed', { peer, isRelayed });
   }
 
   /**
@@ -195,8 +195,8 @@ export class Membership implements Protocol<MembershipMessage> {
       if (member.serverSawDisconnectAt !== null && !member.isDead) this.#probes.probe(id, DISCONNECTED_TIMEOUT_FACTOR);
     };
     // The closed tab's last messages may still arrive, and pass for an answer to the first ping.
-    if (member.serverSawDisconnectAt === null) this.host.after(DISCONNECT_GRACE_MS, probe);
-    member.serverSawDisconnectAt = this.host.monotonic();
+    if (member.serverSawDisconnectAt === null) this.#host.after(DISCONNECT_GRACE_MS, probe);
+    member.serverSawDisconnectAt = this.#host.monotonic();
     if (member.isSilent) this.#beliefs.noteSilence(member, member.reason);
     else probe();
   }
@@ -222,8 +222,8 @@ export class Membership implements Protocol<MembershipMessage> {
   }
 
   #tickIn(delayMs: Milliseconds): void {
-    this.#nextTickAt = this.host.monotonic() + delayMs;
-    this.host.after(delayMs, () => {
+    this.#nextTickAt = this.#host.monotonic() + delayMs;
+    this.#host.after(delayMs, () => {
       this.#checkForPause();
       if (this.#hasNotLeft) {
         this.#probes.tick();
@@ -238,13 +238,13 @@ export class Membership implements Protocol<MembershipMessage> {
   /** Whether a claim's `proof` is a false signature. It's only checked if the claim would replace what is known. */
   #isForged(claim: MemberClaim): boolean {
     if (!isSigned(claim)) return false;
-    const currentStatus = claim.id === this.host.self ? this.#ownStatus : this.#beliefs.roster.get(claim.id);
+    const currentStatus = claim.id === this.#host.self ? this.#ownStatus : this.#beliefs.roster.get(claim.id);
     if (currentStatus !== undefined && !outranks(claim, currentStatus)) return false;
-    return !this.host.hasSigned(claim.id, signedTextOf(claim.id, claim), claim.proof);
+    return !this.#host.hasSigned(claim.id, signedTextOf(claim.id, claim), claim.proof);
   }
 
   #learn(claim: MemberClaim, from: NodeId): void {
-    if (claim.id !== this.host.self) {
+    if (claim.id !== this.#host.self) {
       this.#beliefs.learn(claim, from);
       const member = this.#beliefs.roster.get(claim.id);
       // For a neighbour, only a message that this node has heard itself counts against the server's report.
@@ -270,20 +270,20 @@ export class Membership implements Protocol<MembershipMessage> {
     member.reportedVerdict = verdict;
     const isUpdate = previousVerdict !== null || verdict !== 'alive';
     // In a full mesh, every node hears of a change directly from the node that detected it.
-    const othersHearItAnyway = source !== this.host.self && member.isLinked && this.#beliefs.isFullyLinked;
+    const othersHearItAnyway = source !== this.#host.self && member.isLinked && this.#beliefs.isFullyLinked;
     if (isUpdate && !othersHearItAnyway) this.#spreadUpdatesSoon();
-    this.host.record('verdict', { peer, verdict, reason, by: source });
-    const view = member.view(this.host.monotonic());
+    this.#host.record('verdict', { peer, verdict, reason, by: source });
+    const view = member.view(this.#host.monotonic());
     for (const listener of this.#verdictListeners) listener(view);
   }
 
   #spreadUpdatesSoon(): void {
     const waitMs = Math.max(
       0,
-      this.#updatesSentAt + this.#updateGapMs * this.#beliefs.roster.slowdown - this.host.monotonic(),
+      this.#updatesSentAt + this.#updateGapMs * this.#beliefs.roster.slowdown - this.#host.monotonic(),
     );
-    this.#cancelUpdateTimer ??= this.host.after(waitMs, () => {
-      const now = this.host.monotonic();
+    this.#cancelUpdateTimer ??= this.#host.after(waitMs, () => {
+      const now = this.#host.monotonic();
       const isBurst = now - this.#updatesSentAt < 2 * MAX_UPDATE_GAP_MS * this.#beliefs.roster.slowdown;
       this.#updateGapMs = isBurst ? Math.min(MAX_UPDATE_GAP_MS, 2 * this.#updateGapMs) : MIN_UPDATE_GAP_MS;
       this.#cancelUpdateTimer = null;
@@ -300,7 +300,7 @@ export class Membership implements Protocol<MembershipMessage> {
 
   /** By how much the next tick is overdue, or null if it's on time. Each pause is returned only once. */
   #takePauseMs(): Milliseconds | null {
-    return this.#pauseDetector.take(this.#nextTickAt, this.host.monotonic());
+    return this.#pauseDetector.take(this.#nextTickAt, this.#host.monotonic());
   }
 
   /** Extends all timeouts by the length of this node's own pause, so that it doesn't blame others for it. */

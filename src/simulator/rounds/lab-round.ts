@@ -175,8 +175,6 @@ export interface RoundConditions extends SteeringOptions {
   readonly isBrief?: boolean;
   /** Some links are slow, and every few seconds it changes which ones. */
   readonly hasUnevenLinks?: boolean;
-  /** Adds an earlier round, and is called during it. Returns a node that the teacher then removes. */
-  readonly duringEarlierRound?: (cluster: Cluster<LabNode>, round: Round) => NodeId;
   /** Called with every event of the trace, while the node that records it is still handling its message or timer. */
   readonly onEvent?: (event: TraceEvent) => void;
   /** Called whenever the script has been checked for progress. */
@@ -223,7 +221,7 @@ export function playRound(
 }
 
 /** Does for one opened lab what the teacher's page and the server do in a real class. */
-class SimulatedActivity {
+export class SimulatedActivity {
   readonly #lab: TeamLab;
   readonly #settings: object;
   readonly #conditions: RoundConditions;
@@ -237,7 +235,7 @@ class SimulatedActivity {
   /** The extra delays that have been drawn, by link and period. */
   readonly #extraDelays = new Map<string, Milliseconds>();
   readonly #hash = new TraceHash();
-  readonly #cluster: Cluster<LabNode>;
+  readonly cluster: Cluster<LabNode>;
   #round: Round | null = null;
   /** What the teacher's page knows of the round, from the reports that have reached it. */
   #roundState: RoundState | null = null;
@@ -267,7 +265,7 @@ class SimulatedActivity {
     this.#choiceRandom = new RandomByLabel(this.#random.fork('choices'));
     const jitters = new RandomByLabel(this.#random.fork('delays'));
     this.#steering = new Steering(lab, conditions, new RandomByLabel(this.#random.fork('luck')));
-    this.#cluster = new Cluster<LabNode>({
+    this.cluster = new Cluster<LabNode>({
       nodes: conditions.nodes,
       ...(conditions.group && { ids: conditions.group }),
       ...(conditions.recorded && { ids: conditions.recorded.groups.flat() }),
@@ -288,23 +286,26 @@ class SimulatedActivity {
         return labNode;
       },
     });
-    if (!this.#isLargeClass) this.#cluster.linkAll();
+    if (!this.#isLargeClass) this.cluster.linkAll();
   }
 
+  /** Begins a round that the main one will abort. */
+  beginEarlierRound(ids: readonly NodeId[]): Round {
+    this.#beginRound(EARLIER_ROUND_NUMBER, ids);
+    return this.#round!;
+  }
+
+  /** Plays the main round, with all nodes that haven't crashed before it. */
   play(): SimulatedRoundResult {
-    const cluster = this.#cluster;
-    const allIds = cluster.members.map(({ id }) => id);
+    const { cluster } = this;
+    const allIds = cluster.members.flatMap(({ id, isRunningOrPaused }) => (isRunningOrPaused ? id : []));
     const ids = shuffled(allIds, this.#random.fork('cast').next);
     if (this.#conditions.hasPlayedBefore) {
       // Start a round, and abort it after one to four seconds.
-      this.#beginRound(EARLIER_ROUND_NUMBER, [...ids].reverse());
+      this.beginEarlierRound(ids.toReversed());
       cluster.time.runFor(1_000 + 3_000 * this.#random.fork('before').next());
     }
-    const removedId = this.#playEarlierRoundAndRemoveNode(ids);
-    this.#beginRound(
-      MAIN_ROUND_NUMBER,
-      ids.filter((id) => id !== removedId),
-    );
+    this.#beginRound(MAIN_ROUND_NUMBER, ids);
     this.#scheduleAbsences();
     this.#replayFailures();
     const stuckStep = this.#runScript();
@@ -329,16 +330,6 @@ class SimulatedActivity {
       players: this.#round!.groups.flat(),
       nameOf: this.#nameOf,
     };
-  }
-
-  /** Returns the node that was removed from the class. Null if there was no earlier round. */
-  #playEarlierRoundAndRemoveNode(ids: readonly NodeId[]): NodeId | null {
-    const { duringEarlierRound } = this.#conditions;
-    if (duringEarlierRound === undefined) return null;
-    this.#beginRound(EARLIER_ROUND_NUMBER, ids);
-    const removedId = duringEarlierRound(this.#cluster, this.#round!);
-    this.#cluster.members[this.#indexOf(removedId)]!.crash();
-    return removedId;
   }
 
   readonly #nameOf = (id: NodeId): string => {
@@ -368,7 +359,7 @@ class SimulatedActivity {
 
   #extraDelayMs(link: string): Milliseconds {
     if (!this.#conditions.hasUnevenLinks) return 0;
-    const key = `${link} ${Math.floor(this.#cluster.time.now() / EXTRA_DELAY_PERIOD_MS)}`;
+    const key = `${link} ${Math.floor(this.cluster.time.now() / EXTRA_DELAY_PERIOD_MS)}`;
     const delayMs = this.#extraDelays.get(key) ?? pickRandom(EXTRA_DELAYS_MS, this.#random.fork(`slow ${key}`).next);
     this.#extraDelays.set(key, delayMs);
     return delayMs;
@@ -394,9 +385,9 @@ class SimulatedActivity {
     const round = newRound(this.#lab, number, this.#settings, groups, secretRandom, isLinked);
     this.#round = recorded ? { ...round, secrets: recorded.secrets } : round;
     if (this.#isLargeClass) for (const group of groups) this.#linkGroup(group, isLinked);
-    this.#steering.beganAt = this.#cluster.time.now();
+    this.#steering.beganAt = this.cluster.time.now();
     this.#roundState = new RoundState(this.#lab, this.#round);
-    this.#cluster.members.forEach((_member, index) => this.#sendAssignment(index));
+    this.cluster.members.forEach((_member, index) => this.#sendAssignment(index));
   }
 
   /** Whether the class is too large for a full mesh, and plays in teams. Only a team's nodes are linked then. */
@@ -416,13 +407,13 @@ class SimulatedActivity {
   #linkGroup(group: readonly NodeId[], isLinked: IsLinked): void {
     const nodes = group.map((id) => ({ id, index: this.#indexOf(id) }));
     for (const a of nodes)
-      for (const b of nodes) if (a.index < b.index && isLinked(a.id, b.id)) this.#cluster.link(a.index, b.index);
-    this.#cluster.time.runFor(0);
+      for (const b of nodes) if (a.index < b.index && isLinked(a.id, b.id)) this.cluster.link(a.index, b.index);
+    this.cluster.time.runFor(0);
   }
 
   /** Returns the label of the step that never ended. Null if all did, or if everybody has left. */
   #runScript(): string | null {
-    const { time } = this.#cluster;
+    const { time } = this.cluster;
     let stuckDeadline = time.now() + MAX_STEP_MS;
     const recordedEnd = time.now() + (this.#conditions.recorded?.durationMs ?? 0);
     let lastSituation = '';
@@ -449,8 +440,8 @@ class SimulatedActivity {
 
   /** When a class sees its result, the lab's link rules are lifted, but its protocol still runs. */
   #playOn(): void {
-    this.#cluster.setRules([]);
-    this.#cluster.time.runFor(PLAY_ON_MS);
+    this.cluster.setRules([]);
+    this.cluster.time.runFor(PLAY_ON_MS);
   }
 
   /** Does what the teacher's page does after every report. Returns whether the round is over. */
@@ -468,16 +459,16 @@ class SimulatedActivity {
   /** Applies the faults that the script has put on links, and tells every node its cue, and who has left. */
   #announceProgress(): void {
     const { links } = this.#progress;
-    this.#cluster.setRules(links);
-    this.#ruleChanges.push({ at: this.#cluster.time.now(), links });
-    this.#cluster.members.forEach((_member, index) => this.#sendAssignment(index));
+    this.cluster.setRules(links);
+    this.#ruleChanges.push({ at: this.cluster.time.now(), links });
+    this.cluster.members.forEach((_member, index) => this.#sendAssignment(index));
   }
 
   #addServices(node: Node): NodeServices {
     const { tree, board, simulator } = this.#lab.uses ?? {};
     const simulate = (assumptions: Assumptions, run: number, onEnd: (ending: object) => void) => {
       const ending = this.#models.endingOf(assumptions, this.#innerSimulationNumber(run));
-      this.#cluster.time.after(INNER_SIMULATION_MS, () => node.dispatch(() => onEnd(ending)));
+      this.cluster.time.after(INNER_SIMULATION_MS, () => node.dispatch(() => onEnd(ending)));
     };
     return {
       ...(tree && { stores: this.#addStores(node) }),
@@ -509,7 +500,7 @@ class SimulatedActivity {
     const choicesLeft = [...(recorded?.choices ?? [])];
     return {
       ...(recorded && { seed: recorded.seed }),
-      actualDelayOf: (delay) => delay + this.#steering.timerLatenessMs(id, this.#cluster.time.now() + delay),
+      actualDelayOf: (delay) => delay + this.#steering.timerLatenessMs(id, this.cluster.time.now() + delay),
       decide: (question) => {
         const choiceIndex = choicesLeft.findIndex((choice) => choice.question === question);
         return choiceIndex < 0 ? undefined : choicesLeft.splice(choiceIndex, 1)[0];
@@ -519,7 +510,7 @@ class SimulatedActivity {
 
   #decide(index: number, question: string, alternatives: readonly Json[]): PlannedChoice | undefined {
     if (question === CUE) return undefined;
-    const place = this.#round!.groups.flat().indexOf(this.#cluster.members[index]!.id);
+    const place = this.#round!.groups.flat().indexOf(this.cluster.members[index]!.id);
     const key = `${place} ${question}`;
     if (!this.#questions.has(key)) this.#questions.set(key, { place, question, alternatives });
     const action = this.#conditions.actions
@@ -539,13 +530,13 @@ class SimulatedActivity {
 
   /** Tells a node its group and its secret (such as being a traitor), after a random delay or as recorded. */
   #sendAssignment(index: number): void {
-    const { time, members } = this.#cluster;
+    const { time, members } = this.cluster;
     const recordedStartMs = this.#recordedIncarnation(index, members[index]?.incarnation ?? 1)?.startMs;
     const randomArrival = time.now() + MAX_ASSIGNMENT_DELAY_MS * this.#assignmentRandom.next(`${index}`);
     time.at(
       recordedStartMs === undefined ? randomArrival : Math.max(time.now(), this.#steering.beganAt + recordedStartMs),
       () => {
-        const { id, node, protocols } = this.#cluster.members[index]!;
+        const { id, node, protocols } = this.cluster.members[index]!;
         if (this.#round) {
           // A recorded round has its cues among its choices.
           const cues = this.#conditions.recorded ? {} : this.#progress.cues;
@@ -564,7 +555,7 @@ class SimulatedActivity {
       if (this.#conditions.keepsTrace) this.#trace.add(event);
     }
     for (const triggered of this.#steering.observe(event))
-      this.#cluster.time.after(0, () => this.#executeOrder(triggered));
+      this.cluster.time.after(0, () => this.#executeOrder(triggered));
     const { node, type } = event;
     if (type === 'send') this.#crashTriggers.get(`${node} ${event.kind}`)?.();
     // The teacher's page gets a node's changes of state, and its annotations: the events that a protocol records
@@ -576,7 +567,7 @@ class SimulatedActivity {
     const roundState = this.#roundState;
     if (roundState === null) return;
     const deliverReport = () =>
-      this.#cluster.time.after(MAX_REPORT_DELAY_MS * this.#reportRandom.next(node), () => roundState.add(event));
+      this.cluster.time.after(MAX_REPORT_DELAY_MS * this.#reportRandom.next(node), () => roundState.add(event));
     if (this.#reportRandom.next(node) >= this.#conditions.reportLossShare) deliverReport();
     // Some reports arrive twice.
     if (this.#reportRandom.next(node) < this.#conditions.reportLossShare) deliverReport();
@@ -584,7 +575,7 @@ class SimulatedActivity {
 
   /** Makes a node choose, pause or crash, as the script, an action or the recording says. */
   #executeOrder(order: NodeOrder): void {
-    const { time, members } = this.#cluster;
+    const { time, members } = this.cluster;
     const index = this.#indexOf(order.id);
     const member = members[index]!;
     const retry = () => void time.after(POLL_EVERY_MS, () => this.#executeOrder(order));
@@ -604,7 +595,7 @@ class SimulatedActivity {
     const { onceSent, forMs = 0, keepDisk = true, ...rest } = order;
     if (onceSent === undefined) {
       member.crash();
-      time.after(forMs, () => this.#cluster.restart(index, keepDisk));
+      time.after(forMs, () => this.cluster.restart(index, keepDisk));
     } else
       this.#crashTriggers.set(`${order.id} ${onceSent}`, () => {
         this.#crashTriggers.delete(`${order.id} ${onceSent}`);
@@ -614,7 +605,7 @@ class SimulatedActivity {
 
   /** Schedules the actions in which a student leaves or reloads the page, and the `sleeper`. */
   #scheduleAbsences(): void {
-    const { time, members } = this.#cluster;
+    const { time, members } = this.cluster;
     const random = this.#random.fork('trouble');
     const { actions = [], sleeper } = this.#conditions;
     const sleeps = sleeper === undefined ? [] : [{ do: 'sleep', place: sleeper } as const];
@@ -631,7 +622,7 @@ class SimulatedActivity {
         if (absence.do === 'sleep') return this.#executeOrder({ do: 'pause', id, ms: SLEEP_MS });
         members[index]!.crash();
         if (absence.do === 'leave') time.after(LEFT_AFTER_MS, () => this.#roundState!.leave(id));
-        else time.after(RELOAD.forMs, () => this.#cluster.restart(index, RELOAD.keepDisk));
+        else time.after(RELOAD.forMs, () => this.cluster.restart(index, RELOAD.keepDisk));
       });
     }
   }
@@ -652,13 +643,13 @@ class SimulatedActivity {
 
   #replayFailures(): void {
     if (!this.#replaysFailures) return;
-    const { time } = this.#cluster;
+    const { time } = this.cluster;
     for (const [id, { failures }] of Object.entries(this.#conditions.recorded!.nodes))
       for (const { atMs, fault } of failures)
         time.after(atMs, () => this.#executeOrder({ id: id as NodeId, ...fault }));
   }
 
   #indexOf(id: NodeId): number {
-    return this.#cluster.members.findIndex((member) => member.id === id);
+    return this.cluster.members.findIndex((member) => member.id === id);
   }
 }

@@ -13,6 +13,7 @@ import {
   write,
 } from '../../support/virtual/board-cost.ts';
 import { type Student, VirtualClass } from '../../support/virtual/virtual-class.ts';
+import { hostOf } from '../../support/simulated/hosts.ts';
 
 /**
  * The same class of 28 types the same edits twice: once in peace, and once while a student lies to every neighbour and
@@ -78,12 +79,12 @@ const LIES: { readonly [story: string]: Lie } = {
 
 function startLying(liar: Student, ids: NodeId[], { keepsSending, passesOn }: Lie): void {
   const board = boardOf(liar);
-  const [send, receive] = [board.host.send, board.receive.bind(board)];
+  const [send, receive] = [hostOf(board).send, board.receive.bind(board)];
   const history: Chains[] = [];
   const sendToAll = (message: WireMessage) => {
-    for (const id of board.host.neighbours()) send(id, message);
+    for (const id of hostOf(board).neighbours()) send(id, message);
   };
-  board.host.send = () => {};
+  hostOf(board).send = () => {};
   board.receive = (from, message) => {
     const news =
       message.type === 'push'

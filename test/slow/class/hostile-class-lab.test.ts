@@ -12,6 +12,7 @@ import { fieldKey, sideOf } from '#src/lesson/lab-kit/class-play.ts';
 import { LONE_EDITS_TIMEOUT_MS } from '#src/lesson/lead/class-play.ts';
 import { classLabOf } from '#src/room/lesson.ts';
 import { fatesOn } from '../../support/merge/listed-things.ts';
+import { hostOf } from '../../support/simulated/hosts.ts';
 
 /** One student lies to the teacher's page during ‘One list, two sides’. */
 
@@ -75,13 +76,13 @@ describe('SIDES-10 in one-list-two-sides, the class is told what became of the h
       action: JSON.stringify(TENT),
       seen,
     };
-    await mallory.act(() => liar.host.record('edit', edit));
+    await mallory.act(() => hostOf(liar).record('edit', edit));
     expect((await heal()).fates).toEqual(USUAL_FATES);
   });
 
   test('if a student signs the last write for the teacher’s page alone', async () => {
     const { mallory, liar, heal } = await splitClass();
-    liar.host.send = () => {};
+    hostOf(liar).send = () => {};
     await mallory.act(() => void liar.edit(TENT));
     const { fates, tookMs } = await heal();
     expect(fates).toEqual(USUAL_FATES);
@@ -104,8 +105,8 @@ describe('SIDES-10 in one-list-two-sides, the class is told what became of the h
       },
     ]);
     const push = () => {
-      for (const id of liar.host.neighbours())
-        liar.host.send(id, { type: 'push', edition: liar.edition, batches: [batch] });
+      for (const id of hostOf(liar).neighbours())
+        hostOf(liar).send(id, { type: 'push', edition: liar.edition, batches: [batch] });
       mallory.page.after(100, push);
     };
     mallory.page.after(0, push);
@@ -157,7 +158,7 @@ describe('SIDES-10 in one-list-two-sides, the class is told what became of the h
 test('a heal doesn’t wait for a student who claims to have other edits than everybody else', async () => {
   const { mallory, liar, near, heal } = await splitClass();
   const seen = JSON.stringify([testNodeId(1), mallory.id, near[0]!.id].map((id) => [id, 1, 99_999]));
-  liar.telemetry.recordSeenEdits = () => liar.host.record('has', { edition: liar.edition, seen, forkCount: 0 });
+  liar.telemetry.recordSeenEdits = () => hostOf(liar).record('has', { edition: liar.edition, seen, forkCount: 0 });
   await mallory.act(() => liar.telemetry.recordSeenEdits());
   expect((await heal()).tookMs).toBeLessThan(USUAL_HEAL_MS);
 });
@@ -175,9 +176,9 @@ test('large reports of edits add nothing to the board, and a removal frees them'
   };
   await mallory.act(() => {
     for (let number = 50; number > 0; number--)
-      for (const kind of ['edit', 'has']) liar.host.record(kind, { ...detail, number, forkCount: 0 });
+      for (const kind of ['edit', 'has']) hostOf(liar).record(kind, { ...detail, number, forkCount: 0 });
   });
-  liar.host.send = () => {};
+  hostOf(liar).send = () => {};
   await mallory.act(() => void liar.edit(TENT));
   await room.pass(2_000);
   const { traceIndex } = teacher.classSnapshot;

@@ -7,9 +7,9 @@ import { add } from '../../support/merge/actions.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { tries } from '../../support/tries.ts';
 import { boardOf, joinAtBoard, LIE_EVERY_MS, meterBoard, totalOf, write } from '../../support/virtual/board-cost.ts';
-import { hostsOf } from '../../support/simulated/hosts.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 import type { Student } from '../../support/virtual/virtual-class.ts';
+import { hostNamed, hostOf } from '../../support/simulated/hosts.ts';
 
 /** One student has opened the console, and sends what the schemas allow. */
 
@@ -24,7 +24,7 @@ async function classAtBoard(size: number) {
   /** Goes on until the test ends. */
   function keepSending(lie: () => WireMessage, victims = honest): void {
     const send = () => {
-      for (const { id } of victims) board.host.send(id, lie());
+      for (const { id } of victims) hostOf(board).send(id, lie());
       mallory.page.after(LIE_EVERY_MS, send);
     };
     mallory.page.after(0, send);
@@ -70,7 +70,7 @@ test('GOSSIP-7 false signatures and invented trees don’t double what honest ed
     const head = new HashChains().nextHead(author, edits);
     return {
       type: 'push',
-      batches: Array(MAX_MESSAGE_ITEMS).fill({ ...head, edits, proof: board.host.sign('other') }),
+      batches: Array(MAX_MESSAGE_ITEMS).fill({ ...head, edits, proof: hostOf(board).sign('other') }),
     };
   }, readers);
   const whileForged = await costOfTyping();
@@ -86,11 +86,10 @@ test('an overlong rumour throws nobody out and names its sender, after whose rem
   const room = await openClass();
   const { teacher } = room;
   const [mallory, ada] = await room.join(3);
-  const hosts = hostsOf(mallory.content.node.node!);
   await teacher.startLab('rumours');
   const { round } = await mallory.reaches('play');
   await mallory.act(() => {
-    const host = hosts.get('rumours')!;
+    const host = hostNamed(mallory.content.node.node!, 'rumours');
     const body = { rumour: 'x'.repeat(4_001), round: 1 };
     for (const id of host.neighbours()) host.send(id, { type: 'tell', round, id: null, body });
   });

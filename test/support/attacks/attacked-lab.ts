@@ -2,15 +2,14 @@ import { type LabNode, protocolDefinitionOf } from '#src/lesson/lab-kit/lab-node
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import { MAX_FIELD_LENGTH, parseReport, REPORT_KIND } from '#src/lesson/lab-kit/report.ts';
 import { assignmentOf, type Round } from '#src/lesson/lab-kit/round.ts';
-import type { Host } from '#src/node/runtime/host.ts';
-import { Node } from '#src/node/runtime/node.ts';
 import type { Protocol } from '#src/node/runtime/protocol.ts';
 import { NODE_ID_LENGTH, type NodeId } from '#src/node/vocabulary.ts';
 import type { Cluster } from '#src/simulator/cluster.ts';
-import { playRound, type SimulatedRoundResult } from '#src/simulator/rounds/lab-round.ts';
+import { SimulatedActivity, type SimulatedRoundResult } from '#src/simulator/rounds/lab-round.ts';
 import { extremesOf, Overheard, STRANGER } from './extremes.ts';
 import { Liar, LIE_EVERY_MS } from './liar.ts';
 import { fixedSizesOf } from '#src/lesson/lab-kit/group-size.ts';
+import { hostOf } from '../simulated/hosts.ts';
 
 /** Without the hostile node. Some variants need more. */
 const MIN_NODES = 7;
@@ -29,21 +28,6 @@ interface AttackResult extends SimulatedRoundResult {
   readonly offences: readonly string[];
 }
 
-/** Until it's disposed of, finds the host of any lab's node that the simulator creates. */
-function labHosts() {
-  const hosts = new Map<unknown, Host<unknown>>();
-  const { add } = Node.prototype;
-  Node.prototype.add = function (definition) {
-    const create: typeof definition.create = (host) => {
-      const protocol = definition.create(host);
-      hosts.set(protocol, host as Host<unknown>);
-      return protocol;
-    };
-    return add.bind(this)({ ...definition, create });
-  };
-  return Object.assign(hosts, { [Symbol.dispose]: () => void (Node.prototype.add = add) });
-}
-
 /**
  * One player sends extreme messages to all others during a round, and is removed. Returns the round after that.
  *
@@ -51,9 +35,8 @@ function labHosts() {
  */
 export function playAfterAttack(lab: TeamLab, settings: object, place: number): AttackResult {
   const offences = new Set<string>();
-  let hostileId: NodeId | undefined;
-  using hosts = labHosts();
-  const result = playRound(lab, settings, place, {
+  let hostileId: NodeId | null = null;
+  const activity = new SimulatedActivity(lab, settings, place, {
     nodes: 1 + Math.max(MIN_NODES, ...fixedSizesOf(lab, settings)),
     reportLossShare: 0,
     isBrief: true,
@@ -64,26 +47,26 @@ export function playAfterAttack(lab: TeamLab, settings: object, place: number): 
       if (isHonestReport && parseReport(event.detail, lab) === null)
         offences.add(`an invalid report of ${Object.keys(event.detail).join()}`);
     },
-    duringEarlierRound(cluster, round) {
-      const { members, time } = cluster;
-      const group = round.groups[0]!;
-      const hostile = members.find(({ id }) => id === group.at(place))!;
-      hostileId = hostile.id;
-      const { node, protocols } = hostile;
-      const host = hosts.get(protocols)!;
-      const liar = new Liar(protocolDefinitionOf(lab), host, protocols as Protocol<unknown>);
-      const others = members.filter((member) => member !== hostile).map(({ id }) => id);
-      time.runFor(BEGUN_MS);
-      for (const extreme of liar.extremes([...group.slice(0, 2), hostile.id])) {
-        node.step(() => liar.lie(extreme, others));
-        time.runFor(LIE_EVERY_MS);
-      }
-      time.runFor(BEGUN_MS);
-      attackNewRounds(lab, cluster, round, hostile.id, liar);
-      return hostile.id;
-    },
   });
-  return { ...result, offences: [...offences] };
+  const { cluster } = activity;
+  const { members, time } = cluster;
+  const round = activity.beginEarlierRound(members.map(({ id }) => id));
+  const group = round.groups[0]!;
+  const hostile = members.find(({ id }) => id === group.at(place))!;
+  hostileId = hostile.id;
+  const { node, protocols } = hostile;
+  const host = hostOf(protocols as Protocol<unknown>);
+  const liar = new Liar(protocolDefinitionOf(lab), host, protocols as Protocol<unknown>);
+  const others = members.filter((member) => member !== hostile).map(({ id }) => id);
+  time.runFor(BEGUN_MS);
+  for (const extreme of liar.extremes([...group.slice(0, 2), hostile.id])) {
+    node.step(() => liar.lie(extreme, others));
+    time.runFor(LIE_EVERY_MS);
+  }
+  time.runFor(BEGUN_MS);
+  attackNewRounds(lab, cluster, round, hostile.id, liar);
+  hostile.crash();
+  return { ...activity.play(), offences: [...offences] };
 }
 
 /**

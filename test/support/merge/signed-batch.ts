@@ -2,6 +2,7 @@ import { HashChains, signedTextOf } from '#src/protocols/gossip/signatures.ts';
 import type { Board } from '#src/protocols/board/board.ts';
 import { encodeEdit, type WireEdit } from '#src/protocols/board/messages.ts';
 import type { WireBatch } from '#src/protocols/gossip/messages.ts';
+import { hostOf } from '../simulated/hosts.ts';
 
 type HandMadeEdit = Pick<WireEdit, 'action'> & Partial<WireEdit>;
 
@@ -12,5 +13,5 @@ export function signedBatch(board: Board, handMade: readonly HandMadeEdit[], inc
     encodeEdit({ ...author, number: nth + 1, causes: [], wallClockMs: 0, effects: [], ...edit }),
   );
   const head = new HashChains().nextHead(author, edits);
-  return { ...head, edits, proof: board.host.sign(signedTextOf(head, board.edition)) };
+  return { ...head, edits, proof: hostOf(board).sign(signedTextOf(head, board.edition)) };
 }

@@ -7,6 +7,7 @@ import { OUR_ENGINES } from '#src/protocols/merge/engines.ts';
 import type { Cluster } from '#src/simulator/cluster.ts';
 import { testNodeId } from '../node-ids.ts';
 import { at, eventsOf, indexOf, orderedCluster, type OrderedOptions, step } from './clusters.ts';
+import { hostOf } from './hosts.ts';
 
 export type BoardCluster = Cluster<Board>;
 
@@ -51,7 +52,7 @@ export class WatchingPage {
         node.dispatch(() => protocols.telemetry.answerObserver(testNodeId(99), frame, reply));
         return true;
       },
-      hasSigned: (...args) => at(cluster, 0).host.hasSigned(...args),
+      hasSigned: (...args) => hostOf(at(cluster, 0)).hasSigned(...args),
       onNews: (edition, news) => this.recordedTexts.push(...recordedTextsOf(edition, news)),
     });
   }

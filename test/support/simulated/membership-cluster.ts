@@ -4,6 +4,7 @@ import type { Verdict } from '#src/protocols/membership/peer.ts';
 import type { Cluster } from '#src/simulator/cluster.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import { annotationsOf, at, idOf, indexOf, type Pair, runningOf, tracedCluster } from './clusters.ts';
+import { hostOf } from './hosts.ts';
 
 export type MembershipCluster = Cluster<Membership>;
 
@@ -42,8 +43,8 @@ export const accusationsOf = (cluster: MembershipCluster, index: number) =>
 export function recordSends(cluster: MembershipCluster) {
   const sent: { at: Milliseconds; from: number; to: number; message: MembershipMessage }[] = [];
   for (const [from, { protocols }] of cluster.members.entries()) {
-    const { send } = protocols['host'];
-    protocols['host'].send = (to, message) => {
+    const { send } = hostOf(protocols);
+    hostOf(protocols).send = (to, message) => {
       sent.push({ at: cluster.time.now(), from, to: indexOf(cluster, to), message });
       send(to, message);
     };

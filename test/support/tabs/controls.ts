@@ -67,7 +67,6 @@ export const TEACHER = {
   wallOffSilently: 'Wall off silently',
   bridges: 'On both sides',
   faultyLinks: 'Links with faults',
-  spaceTime: 'Space and time',
   events: 'Events',
   clocksOfEvent: 'Clocks',
   selectedEvent: 'The selected event',

@@ -1,6 +1,7 @@
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Board } from '#src/protocols/board/board.ts';
 import type { Student, VirtualClass } from './virtual-class.ts';
+import { hostOf } from '../simulated/hosts.ts';
 
 export const boardOf = ({ content }: Student): Board => content.node.board!;
 
@@ -16,7 +17,7 @@ export interface BoardCost {
 export function meterBoard(student: Student, liar: NodeId): BoardCost {
   const cost = { bytes: 0, checks: 0 };
   const { recorder } = student.content.node;
-  const [host, { record }] = [boardOf(student).host, recorder];
+  const [host, { record }] = [hostOf(boardOf(student)), recorder];
   const { hasSigned } = host;
   host.hasSigned = (...args) => {
     cost.checks += 1;

@@ -14,6 +14,7 @@ import { Broadcasts, Listeners, Port } from './stand-ins/ports.ts';
 import { dataChannelsOf, Wifi } from './stand-ins/webrtc.ts';
 import { type ListeningServer, ServerLine, VirtualWebSocket } from './stand-ins/websocket.ts';
 import type { World } from './world.ts';
+import { rememberHosts } from '../simulated/hosts.ts';
 
 /** Devices, and the pages and workers in them. A page has all that the product's sessions need, but no document to draw in. */
 
@@ -26,6 +27,7 @@ const WORKER_START_MS = [20, 150] as const;
 
 const product = await Product.compile();
 useNativeSignatures(product.loadCore('src/node/runtime/key-pair.ts') as { portableEd25519: Ed25519 });
+rememberHosts((product.loadCore('src/node/runtime/node.ts') as typeof import('#src/node/runtime/node.ts')).Node);
 
 /**
  * A page may put a faster Ed25519 in front of the portable one. Here, that's Node's own, for all pages at once. So no

@@ -3,8 +3,7 @@ import { protocolDefinitionOf } from '#src/lesson/lab-kit/lab-node.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
 import { courseLab } from '../../../../support/simulated/course-lab.ts';
 import { at, idOf, orderedCluster, step } from '../../../../support/simulated/clusters.ts';
-import { hostsOf } from '../../../../support/simulated/hosts.ts';
-import type { Host } from '#src/node/runtime/host.ts';
+import { hostOf } from '../../../../support/simulated/hosts.ts';
 
 const lab = await courseLab('all-or-nothing');
 
@@ -15,14 +14,7 @@ test.each([
   ['a node of another team answers for Ben, who votes no', OUTSIDER, false, false],
   ['a teammate answers for Ben, who votes no', CLEO, false, false],
 ])('a reply only counts from the node that was asked: %s', (_what, liar, bensVote, commits) => {
-  const hosts: ReadonlyMap<string, Host<unknown>>[] = [];
-  const cluster = orderedCluster({
-    nodes: 4,
-    protocols(node) {
-      hosts.push(hostsOf(node));
-      return node.add(protocolDefinitionOf(lab));
-    },
-  });
+  const cluster = orderedCluster({ nodes: 4, protocols: (node) => node.add(protocolDefinitionOf(lab)) });
   const team = [COORDINATOR, BEN, CLEO];
   const group = team.map((index) => idOf(cluster, index));
   const part = {
@@ -41,7 +33,7 @@ test.each([
   step(cluster, BEN, (node) => node.choose('vote', bensVote));
   step(cluster, CLEO, (node) => node.choose('vote', true));
   cluster.time.runFor(5_000);
-  expect(hosts[COORDINATOR]!.get(lab.name)!.disk.get('1/commit')).toBe(commits);
+  expect(hostOf(at(cluster, COORDINATOR)).disk.get('1/commit')).toBe(commits);
 });
 
 test('in all-or-nothing, a request from a node of another team never reaches the player', () => {

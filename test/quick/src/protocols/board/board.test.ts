@@ -21,6 +21,7 @@ import { add, erase, set } from '../../../../support/merge/actions.ts';
 import {
   annotationsOf,
   at,
+  DELAY_MS,
   eventsOf,
   idOf,
   indexesOf,
@@ -33,6 +34,7 @@ import {
   stepAll,
 } from '../../../../support/simulated/clusters.ts';
 import { type BoardCluster, boardCluster, write } from '../../../../support/simulated/board-cluster.ts';
+import { hostOf } from '../../../../support/simulated/hosts.ts';
 
 const LWW: EngineFactory = (world) => new LastWriteWins('lww', world);
 const CRDT: EngineFactory = () => new CrdtEngine();
@@ -259,13 +261,14 @@ describe('what was missed', () => {
   });
 
   test('GOSSIP-4 no edit counts as seen before those that its author had seen, its own and others’', () => {
-    const cluster = unlinked(3);
+    const cluster = unlinked(3, [CRDT], { maxWriteMs: 0 });
     link(cluster, [0, 1]);
     at(cluster, 0).edit(add('question'));
     cluster.time.runFor(1_000);
     link(cluster, [1, 2]);
     at(cluster, 1).edit(add('answer'));
-    cluster.time.runFor(50);
+    // The push has arrived by then, but no repair.
+    cluster.time.runFor(1.5 * DELAY_MS);
     expect([at(cluster, 2).records.length, at(cluster, 2).seen.size]).toEqual([0, 0]);
     cluster.time.runFor(1_000);
     expect(at(cluster, 2).seen).toEqual(at(cluster, 1).seen);
@@ -302,7 +305,7 @@ describe('authors', () => {
 
   test('GOSSIP-7 an early batch is verified once, on arrival, and a false one ends its message', () => {
     const { cluster, liar, say } = withLiar();
-    const checks = vi.spyOn(at(cluster, 1).host, 'hasSigned');
+    const checks = vi.spyOn(hostOf(at(cluster, 1)), 'hasSigned');
     const answer = { ...editOf(liar, 1, 'answer'), causes: [{ node: idOf(cluster, 0), incarnation: 1, count: 1 }] };
     const [signed, forged] = [liar.node, idOf(cluster, 2)].map((signer) => signedBatches([[answer]], signer)[0]!);
     say(1, { type: 'push', batches: [signed!, signed!, forged!, forged!] });
@@ -355,6 +358,19 @@ describe('authors', () => {
     expect(everybodysItems()).toEqual([all, all, all]);
     for (const index of [0, 1, 2])
       expect(at(cluster, index).engine('yjs')!.engine.value().set.get('k')!.join()).toBe(all);
+  });
+
+  test('GOSSIP-8 a fork doesn’t refill a neighbour’s quota', () => {
+    const { cluster, liar, say } = withLiar();
+    at(cluster, 0).edit(add('a'));
+    const sends = vi.spyOn(hostOf(at(cluster, 0)), 'send');
+    for (let incarnation = 1; incarnation <= 30; incarnation++) {
+      const heads = ['left', 'right'].flatMap((item) => signedBatches([[editOf({ ...liar, incarnation }, 1, item)]]));
+      say(0, { type: 'evidence', heads });
+      say(0, { type: 'digest', chains: [], forked: [], isReply: true });
+    }
+    expect(annotationsOf(cluster, 'forked')).toHaveLength(30);
+    expect(sends.mock.calls.filter(([, { type }]) => type === 'repair').length).toBeLessThan(10);
   });
 
   test('GOSSIP-6 nobody can make an honest author look as if it had forked', () => {

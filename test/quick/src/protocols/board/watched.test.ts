@@ -22,6 +22,7 @@ import { signedBatch } from '../../../../support/merge/signed-batch.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
 import { annotationsOf, at, idOf, idsOf, split, step, stepAll } from '../../../../support/simulated/clusters.ts';
 import { watchedCluster, WatchingPage, write } from '../../../../support/simulated/board-cluster.ts';
+import { hostOf } from '../../../../support/simulated/hosts.ts';
 
 function fromRecording({ recordedTexts }: WatchingPage) {
   const boards = new WatchedBoards();
@@ -93,7 +94,7 @@ describe('WATCHED-4 a node that lies', () => {
     const { cluster, page } = healed();
     const liar = at(cluster, 3);
     const seen = new Map(idsOf(cluster).map((node) => [replicaKeyOf({ node, incarnation: 1 }), 99_999]));
-    liar.telemetry.recordSeenEdits = () => liar.host.record('has', seenAnnotationDetail(0, seen, 0));
+    liar.telemetry.recordSeenEdits = () => hostOf(liar).record('has', seenAnnotationDetail(0, seen, 0));
     function showPage(...batches: WireBatch[]): void {
       liar.telemetry.answerObserver = (_page, _frame, reply) =>
         reply(encodeBody({ edition: 0, chains: [], forked: [], heads: [], batches }));
@@ -101,7 +102,7 @@ describe('WATCHED-4 a node that lies', () => {
     }
     function showPeers(...batches: WireBatch[]): void {
       for (const id of [0, 1, 2].map((index) => idOf(cluster, index)))
-        step(cluster, 3, () => liar.host.send(id, { type: 'push', batches }));
+        step(cluster, 3, () => hostOf(liar).send(id, { type: 'push', batches }));
       page.watch(3 * FETCHED_WITHIN_MS);
     }
     return { cluster, page, liar, board: page.board, showPage, showPeers };

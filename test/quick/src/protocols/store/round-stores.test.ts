@@ -9,14 +9,15 @@ import {
   at,
   idOf,
   indexesOf,
-  orderedCluster,
+  tracedCluster,
+  DELAY_MS,
   reload,
   sendsOf,
   split,
   step,
 } from '../../../../support/simulated/clusters.ts';
-import { hostsOf } from '../../../../support/simulated/hosts.ts';
 import { tries } from '../../../../support/tries.ts';
+import { hostOf } from '../../../../support/simulated/hosts.ts';
 
 /** The stores of a lab's rounds, as a player sees them. */
 
@@ -31,14 +32,15 @@ type Class = Cluster<StoresNode>;
 /** Enough for a few elections, and for a lease to expire. */
 const SETTLED_MS = 10_000;
 
-const classOf = (nodes: number, seed = 1): Class =>
-  orderedCluster<StoresNode>({
+const classOf = (nodes: number, seed = 1, hasDisks = true): Class =>
+  tracedCluster<StoresNode>({
     nodes,
     seed,
-    maxWriteMs: 20,
+    delay: () => DELAY_MS,
+    ...(hasDisks && { maxWriteMs: 20 }),
     protocols(node) {
-      const hosts = hostsOf(node);
-      return { stores: addRoundStores(node, () => 1), host: hosts.get('raft')!, tree: null };
+      const stores = addRoundStores(node, () => 1);
+      return { stores, host: hostOf(stores) as Host<unknown>, tree: null };
     },
   });
 
@@ -124,14 +126,17 @@ test.each([1, 2, 5])('KV-16 a group of %i comes back from its disks, if all relo
 
 describe('KV-18 a member with amnesia', () => {
   /** Only nodes 0 and 1 have a confirmed write, and then node 1 loses its disk. */
-  function withAmnesia(): Class {
+  function withAmnesia(restartCount = 1): Class {
     const cluster = classOf(3);
     split(cluster, [2]);
     open(cluster, 1);
     const confirmed = create(cluster, 0, 'kept');
     cluster.time.runFor(SETTLED_MS);
     expect(confirmed).toEqual(['kept']);
-    reload(cluster, 1, /* keepDisk */ false);
+    for (let nth = 0; nth < restartCount; nth++) {
+      reload(cluster, 1, /* keepDisk */ nth > 0);
+      cluster.time.runFor(100);
+    }
     open(cluster, 1, [0, 1, 2], [1]);
     return cluster;
   }
@@ -145,12 +150,26 @@ describe('KV-18 a member with amnesia', () => {
     expect(namesAt(cluster, 2)).toBeNull();
   });
 
+  test('makes none either if it restarts again before it hears of the round', () => {
+    const cluster = withAmnesia(2);
+    split(cluster, [0]);
+    expect(namesAt(cluster, 2)).toBeNull();
+  });
+
   test('is still a client, whose names don’t expire', () => {
     const cluster = withAmnesia();
     cluster.setRules([]);
     create(cluster, 1, 'mine', /* lasting */ false);
     cluster.time.runFor(SETTLED_MS);
     expect(namesAt(cluster, 1)).toEqual(['kept', 'mine']);
+  });
+
+  test('makes none in a later round if it has no disk at all, because its old one may come back', () => {
+    const cluster = classOf(3, 1, /* hasDisks */ false);
+    reload(cluster, 1);
+    for (const round of [1, 2]) open(cluster, round);
+    split(cluster, [0]);
+    expect(namesAt(cluster, 2)).toBeNull();
   });
 
   test('votes again in the next round', () => {

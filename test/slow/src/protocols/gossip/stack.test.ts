@@ -24,6 +24,7 @@ import {
   step,
 } from '../../../../support/simulated/clusters.ts';
 import { type BoardCluster, boardCluster, write } from '../../../../support/simulated/board-cluster.ts';
+import { hostOf } from '../../../../support/simulated/hosts.ts';
 
 /** Longer than a push takes through any of these classes, and shorter than the wait for a digest. */
 const PUSH_MS = 200;
@@ -176,7 +177,7 @@ describe('GOSSIP-2 what a tree misses is repaired, and the next edit is pushed',
 
   test('if the neighbour whose offer it has taken doesn’t deliver, a node asks the next', () => {
     const cluster = lecture(28);
-    const relays = at(cluster, 0).host.neighbours();
+    const relays = hostOf(at(cluster, 0)).neighbours();
     const liar = indexOf(cluster, relays[0]!);
     tamper = (message, from) =>
       message.type === 'repair' || (from === liar && message.type === 'push') ? null : message;
@@ -255,7 +256,7 @@ test('while two write in a full mesh, a repair isn’t announced', () => {
   const typesSent = new Set<string>();
   tamper = (message, from) => (from === repaired && typesSent.add(message.type), message);
   step(cluster, repaired, (board) =>
-    board.receive(board.host.neighbours()[0]!, { type: 'repair', batches, hasMore: false }),
+    board.receive(hostOf(board).neighbours()[0]!, { type: 'repair', batches, hasMore: false }),
   );
   cluster.time.runFor(2 * DELAY_MS);
   expect(editCounts(cluster)[repaired]).toBe(authorCount);
@@ -418,8 +419,8 @@ describe('an answer that arrives before its question', () => {
     const board = at(cluster, 2);
     step(cluster, 2, () => board.receive(idOf(cluster, 0), question));
     // Code takes no virtual time, so the clock jumps while the answer is applied.
-    const { monotonic } = board.host;
-    board.onChange(() => (board.host.monotonic = () => monotonic() + 100));
+    const { monotonic } = hostOf(board);
+    board.onChange(() => (hostOf(board).monotonic = () => monotonic() + 100));
     cluster.time.runFor(1);
     blackhole(cluster, [0, 2]);
     for (const index of [0, 1]) {

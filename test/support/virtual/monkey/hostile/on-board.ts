@@ -7,6 +7,7 @@ import type { AttackedRoom } from './attacked-room.ts';
 import { fieldKey } from '#src/lesson/lab-kit/class-play.ts';
 import { classLabOf } from '#src/room/lesson.ts';
 import { fatesOn } from '../../../merge/listed-things.ts';
+import { hostOf } from '../../../simulated/hosts.ts';
 
 const HEAL_MS: Milliseconds = 5_000;
 const MAX_COST_FACTOR = 2;
@@ -118,7 +119,7 @@ function meterHonestEdits({ honest, isHonest }: AttackedRoom): { bytes: number; 
   const cost = { bytes: 0, checks: 0 };
   let isReadingLie = false;
   for (const board of honest.map(boardOf)) {
-    const host = board.host;
+    const host = hostOf(board);
     const [{ send, hasSigned }, receive] = [host, board.receive.bind(board)];
     board.receive = (from, message) => {
       isReadingLie = !isHonest(from);
