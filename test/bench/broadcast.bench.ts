@@ -42,7 +42,7 @@ async function measure(side: Side, tabs: number): Promise<readonly number[]> {
   try {
     const pages = await openClass(side, browser, tabs);
     await Promise.all(pages.map((page) => holds(page, side.isLoaded, undefined, LIMIT)));
-    await Promise.all(pages.map((page) => page.evaluate(() => window.writingTab!.openBoard?.())));
+    await side.openBoards?.(browser, pages);
     await delay(READING_MS);
     return await write(pages, 'paced', WRITES, EVERY_MS);
   } finally {
