@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import type { Json } from '../vocabulary.ts';
-import { encodedBytes } from './frame.ts';
 
 /** Checks and valibot schemas for payloads, the data that users' code sends: plain JSON of limited size. */
 
@@ -44,13 +43,6 @@ export const MAX_PROOF_BYTES = 160;
 
 export function copyJson(value: Json): Json {
   return typeof value === 'string' ? value : (JSON.parse(JSON.stringify(value)) as Json);
-}
-
-export function payloadSchema(maxBytes: number) {
-  return v.pipe(
-    jsonSchema,
-    v.check((payload) => encodedBytes(payload) <= maxBytes, 'payload too large'),
-  );
 }
 
 /** One surrogate without the other would become another character on its way. */
