@@ -33,24 +33,36 @@ export function forwardLinkData(context: ServerContext, socket: TabSocket, linkD
 }
 
 function deliver(context: ServerContext, sender: TabSocket, linkData: LinkData, cost: number): boolean {
-  const { linkDataBudget, tabs, store, limits, clock } = context;
+  const { linkDataBudget, tabs, store, clock } = context;
   if (!sender.data.seating) return false;
   const { replica, id, holder } = sender.data.seating;
   const session = linkData.peer === id ? null : replica.room.seat(linkData.peer)?.session;
   if (!session || !linkDataBudget?.take([...holder, id], cost, clock())) return false;
   const forwarded = { ...linkData, peer: id };
   if (session.serverId !== store.serverId) {
-    // This server can't see that tab's queue. The other one closes its socket if it falls too far behind.
     tabs.sendToOtherServer(session.socketId, ['link-data', forwarded]);
     return true;
   }
   const receiver = tabs.find(session.socketId);
-  if (!receiver) return false;
+  return receiver !== undefined && enqueue(context, receiver, forwarded);
+}
+
+/** Only the receiver's server can see its queue, so the reset for a packet that doesn't fit comes from there. */
+export function deliverFromOtherServer(context: ServerContext, receiver: TabSocket, linkData: LinkData): void {
+  if (enqueue(context, receiver, linkData) || linkData.data === null || !receiver.data.seating) return;
+  const { replica, id } = receiver.data.seating;
+  const senderSession = replica.room.seat(linkData.peer)?.session;
+  if (!senderSession) return;
+  context.tabs.sendToOtherServer(senderSession.socketId, ['link-data', { ...linkData, peer: id, data: null }]);
+}
+
+/** False if too much of this sender's, or of all senders', still waits to be sent to the receiver. */
+function enqueue({ tabs, limits }: ServerContext, receiver: TabSocket, linkData: LinkData): boolean {
   const backlog = (receiver.data.linkBacklog ??= new LinkBacklog());
   const queuedBytes = tabs.backlogBytesOf(receiver);
   const { fromOne, fromAll } = limits.linkDataBacklogBytes;
-  if (backlog.bytesFrom(id, queuedBytes) > fromOne || queuedBytes > fromAll) return false;
-  backlog.add(id, CHUNK_OVERHEAD_BYTES + (linkData.data?.length ?? 0));
-  receiver.emit('link-data', forwarded);
+  if (backlog.bytesFrom(linkData.peer, queuedBytes) > fromOne || queuedBytes > fromAll) return false;
+  backlog.add(linkData.peer, CHUNK_OVERHEAD_BYTES + (linkData.data?.length ?? 0));
+  receiver.emit('link-data', linkData);
   return true;
 }

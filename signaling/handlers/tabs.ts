@@ -22,7 +22,7 @@ export interface Tabs {
     exceptSocketIds?: readonly string[],
   ): void;
   /** Sends a message to a tab on another server. */
-  sendToOtherServer<Event extends keyof ServerToTab>(socketId: string, message: ServerMessage<Event>): void;
+  sendToOtherServer(socketId: string, message: ForwardedMessage): void;
   /** Asks a tab on any server. Returns its reply as the only item, or no item if the tab is too slow or has gone. */
   ask(socketId: string, request: TabRequest, timeoutMs: Milliseconds): Promise<readonly unknown[]>;
   /** The bytes that wait to be sent to a tab. */
@@ -37,6 +37,8 @@ export interface Tabs {
 
 /** An event's name, followed by its arguments. */
 export type ServerMessage<Event extends keyof ServerToTab> = readonly [Event, ...Parameters<ServerToTab[Event]>];
+/** What one tab can send to another. */
+export type ForwardedMessage = ServerMessage<'signal'> | ServerMessage<'link-data'>;
 /** `there` checks that a tab is still open, `act` is a teacher's order, and `ask-lead` is for the leading page. */
 export type TabRequest = readonly ['there'] | readonly ['act', NodeOrder] | readonly ['ask-lead', LeadQuestion];
 

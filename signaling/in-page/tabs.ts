@@ -1,4 +1,4 @@
-import type { ServerMessage, TabRequest, Tabs, TabSocket, SocketData } from '../handlers/tabs.ts';
+import type { ForwardedMessage, ServerMessage, TabRequest, Tabs, TabSocket, SocketData } from '../handlers/tabs.ts';
 import type { ServerToTab } from '#src/room/control-plane.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { PageChannel } from './channel.ts';
@@ -198,7 +198,7 @@ export class PageTabs implements Tabs {
       if (socket.rooms.has(room) && !exceptSocketIds.includes(socket.id)) socket.deliver(message);
   }
 
-  sendToOtherServer<Event extends keyof ServerToTab>(id: string, message: ServerMessage<Event>): void {
+  sendToOtherServer(id: string, message: ForwardedMessage): void {
     this.#channel.send(id, message);
   }
 

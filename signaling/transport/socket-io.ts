@@ -19,7 +19,8 @@ import { receive } from '../handlers/messages.ts';
 import { handleDisconnect } from '../handlers/join.ts';
 import { Decoder, Encoder } from './packets.ts';
 import { registerSocket } from '../handlers/sockets.ts';
-import type { Tabs, TabSocket, SocketData } from '../handlers/tabs.ts';
+import { deliverFromOtherServer } from '../handlers/link-data.ts';
+import type { ForwardedMessage, Tabs, TabSocket, SocketData } from '../handlers/tabs.ts';
 import type { ServerCounters } from '../counters.ts';
 import type { FairQueue } from './fair-queue.ts';
 
@@ -28,9 +29,11 @@ import type { FairQueue } from './fair-queue.ts';
  * share its Redis.
  */
 
-type NoEvents = Record<string, never>;
-export type SocketServer = Server<TabToServer, ServerToTab, NoEvents, SocketData>;
-type IoSocket = Socket<TabToServer, ServerToTab, NoEvents, SocketData>;
+interface ServerToServer {
+  forward: (socketId: string, message: ForwardedMessage) => void;
+}
+export type SocketServer = Server<TabToServer, ServerToTab, ServerToServer, SocketData>;
+type IoSocket = Socket<TabToServer, ServerToTab, ServerToServer, SocketData>;
 
 /** A packet of engine.io, the layer below socket.io. Those of type 'message' carry socket.io's packets. */
 interface EnginePacket {
@@ -165,6 +168,12 @@ export function serveTabs(io: SocketServer, context: ServerContext, connections:
     socket.onAny(onMessage);
     socket.on('disconnect', onDisconnect);
   });
+  io.on('forward', (socketId, message) => {
+    const receiver = context.tabs.find(socketId);
+    if (!receiver) return;
+    if (message[0] === 'link-data') deliverFromOtherServer(context, receiver, message[1]);
+    else receiver.emit(...message);
+  });
 }
 
 export function makeTabs(io: SocketServer, connections: TcpConnections): Tabs {
@@ -179,7 +188,7 @@ export function makeTabs(io: SocketServer, connections: TcpConnections): Tabs {
         .to(room)
         .except([...exceptSocketIds])
         .emit(...untyped(message)),
-    sendToOtherServer: (id, message) => void io.to(id).emit(...untyped(message)),
+    sendToOtherServer: (id, message) => void io.serverSideEmit('forward', id, message),
     ask: (id, request, timeoutMs) =>
       new Promise((resolve) => {
         const socket = sockets.get(id);

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { MAX_LINK_DATA_LENGTH } from '#src/node/wire/signaling-limits.ts';
 import { Fleet, ROOMS, SERVERS, Tab } from '../../support/server/fleet.ts';
 import { Redis, whyWithout } from '../../support/server/programs.ts';
-import { classroom, serve, tab, verdict } from '../../support/server/signaling.ts';
+import { classroom, freeze, serve, settled, tab, UNLIMITED, verdict } from '../../support/server/signaling.ts';
 import { until } from '../../support/until.ts';
 
 /** Servers that share one Redis. */
@@ -30,6 +31,31 @@ test.skipIf(noRedis !== null)(
     for (const packet of packets) there.socket.emit('link-data', packet);
     await until(() => a.heard['link-data'].length === packets.length, { what: 'all packets' });
     expect(a.heard['link-data']).toEqual(packets.map((packet) => ({ ...packet, peer: there.id })));
+  },
+);
+
+test.skipIf(noRedis !== null)(
+  `SIG-25 a tab that has fallen behind keeps its seat under a flood from another server${noRedis === null ? '' : ` (skipped: ${noRedis})`}`,
+  async () => {
+    const redis = await Redis.start('--appendonly', 'no');
+    onTestFinished(() => redis.stop());
+    let now = 0;
+    const options = { redis: redis.url, limits: { byteRate: UNLIMITED, backlogBytes: 500_000 }, clock: () => now };
+    const [one, other] = [await serve(options), await serve(options)];
+    const { code, a } = await classroom(one);
+    const flooder = tab(other);
+    await flooder.enter(code);
+    freeze(a);
+    const largest = { peer: a.id, id: 'AAAAAAAA', data: 'x'.repeat(MAX_LINK_DATA_LENGTH) };
+    // The kernel's buffers take some megabytes first.
+    const floodsUntilReset = async () => {
+      now += 4_000;
+      for (let i = 0; i < 50; i++) flooder.socket.emit('link-data', largest);
+      await settled(flooder);
+      return flooder.heard['link-data'].length > 0;
+    };
+    await until(floodsUntilReset, { what: 'a reset' });
+    expect([flooder.heard['link-data'][0], one.counters.slowReadersDropped]).toEqual([{ ...largest, data: null }, 0]);
   },
 );
 
