@@ -6,8 +6,6 @@ import { keptByLibraries } from '../../support/merge/listed-things.ts';
 import { courseClassLab } from '../../support/simulated/course-lab.ts';
 import { indexesOf } from '../../support/simulated/clusters.ts';
 
-const oneList = await courseClassLab('one-list-two-sides');
-
 const CLASS_COUNT = 100;
 const TURN_MS = 15_000;
 
@@ -22,25 +20,38 @@ function playTurn(teacher: ClassLabTeacher, random: Random): void {
     nowMs = atMs;
     if (random.next() < 0.05) teacher.setPlug(index, false);
     teacher.add(index, `thing ${index}`);
+    teacher.write(index, ...(teacher.offers(index).buttons ?? []).map(({ edit }) => edit));
   }
   teacher.cluster.time.runFor(TURN_MS - nowMs);
 }
 
-test.for([7, 28].flatMap((size) => (['lan', 'distant'] as const).map((network) => ({ size, network }))))(
-  'one-list-two-sides makes its point in 95 of 100 classes of $size, on the network $network',
+/** Whether a result, of a round with this many edits, shows what the lab is for. */
+const POINTS: Record<string, (result: ReturnType<ClassLabTeacher['conclude']>, editCount: number) => boolean> = {
+  'one-list-two-sides': ({ outcome, slides }, editCount) =>
+    outcome !== null && keptByLibraries(slides).every((count) => count === editCount),
+  'the-sides-disagree': ({ outcome }) => outcome === 'Libraries differ',
+  'a-wrong-clock': ({ outcome }) => outcome === 'The blue list',
+};
+
+const CASES = Object.keys(POINTS).flatMap((name) =>
+  [7, 28].flatMap((size) => (['lan', 'distant'] as const).map((network) => ({ name, size, network }))),
+);
+
+test.for(CASES)(
+  '$name makes its point in 95 of 100 classes of $size, on the network $network',
   { timeout: 900_000 },
-  async ({ size, network }, { annotate }) => {
+  async ({ name, size, network }, { annotate }) => {
+    const lab = await courseClassLab(name);
     let pointCount = 0;
     for (let seed = 0; seed < CLASS_COUNT; seed++) {
       const [random, delays] = [new Random(`class ${seed}`), new Random(`delays ${seed}`)];
       const { min, jitter } = LINK_DELAYS_MS[network];
-      const teacher = new ClassLabTeacher(size, seed, { delay: () => min + jitter * delays.next() }).open(oneList);
-      for (const side of ['blue', 'pink']) {
-        if (side === 'pink') teacher.next();
+      const teacher = new ClassLabTeacher(size, seed, { delay: () => min + jitter * delays.next() }).open(lab);
+      for (const step of lab.steps.keys()) {
+        if (step > 0) teacher.next();
         playTurn(teacher, random);
       }
-      const { outcome, slides } = teacher.conclude();
-      if (outcome !== null && keptByLibraries(slides).every((count) => count === teacher.made.size)) pointCount += 1;
+      if (POINTS[name]!(teacher.conclude(), teacher.made.size)) pointCount += 1;
     }
     await annotate(`${pointCount} of ${CLASS_COUNT}`);
     expect(pointCount).toBeGreaterThanOrEqual(95);
