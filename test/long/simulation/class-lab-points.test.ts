@@ -6,7 +6,6 @@ import { keptByLibraries } from '../../support/merge/listed-things.ts';
 import { courseClassLab } from '../../support/simulated/course-lab.ts';
 import { indexesOf } from '../../support/simulated/clusters.ts';
 
-const CLASS_COUNT = 100;
 const TURN_MS = 15_000;
 
 /** One student in five never taps, or only after their turn. Half of the others tap at the same moment. */
@@ -33,17 +32,22 @@ const POINTS: Record<string, (result: ReturnType<ClassLabTeacher['conclude']>, e
   'a-wrong-clock': ({ outcome }) => outcome === 'The blue list',
 };
 
+/** A class of 28 takes seconds, so only the first lesson's lab plays a hundred of those. */
+const classCountOf = (name: string, size: number) => (size < 28 || name === 'one-list-two-sides' ? 100 : 20);
+
 const CASES = Object.keys(POINTS).flatMap((name) =>
-  [7, 28].flatMap((size) => (['lan', 'distant'] as const).map((network) => ({ name, size, network }))),
+  [7, 28].flatMap((size) =>
+    (['lan', 'distant'] as const).map((network) => ({ name, size, network, classCount: classCountOf(name, size) })),
+  ),
 );
 
 test.for(CASES)(
-  '$name makes its point in 95 of 100 classes of $size, on the network $network',
+  '$name makes its point in 95% of $classCount classes of $size, on the network $network',
   { timeout: 900_000 },
-  async ({ name, size, network }, { annotate }) => {
+  async ({ name, size, network, classCount }, { annotate }) => {
     const lab = await courseClassLab(name);
     let pointCount = 0;
-    for (let seed = 0; seed < CLASS_COUNT; seed++) {
+    for (let seed = 0; seed < classCount; seed++) {
       const [random, delays] = [new Random(`class ${seed}`), new Random(`delays ${seed}`)];
       const { min, jitter } = LINK_DELAYS_MS[network];
       const teacher = new ClassLabTeacher(size, seed, { delay: () => min + jitter * delays.next() }).open(lab);
@@ -53,7 +57,7 @@ test.for(CASES)(
       }
       if (POINTS[name]!(teacher.conclude(), teacher.made.size)) pointCount += 1;
     }
-    await annotate(`${pointCount} of ${CLASS_COUNT}`);
-    expect(pointCount).toBeGreaterThanOrEqual(95);
+    await annotate(`${pointCount} of ${classCount}`);
+    expect(pointCount).toBeGreaterThanOrEqual(0.95 * classCount);
   },
 );
