@@ -1,4 +1,5 @@
 import { CHAPTERS, variantLabsOf } from './contents.ts';
+import { CLOSING_QUESTION } from './first-lesson-ending.ts';
 import { PUZZLES } from './puzzles.ts';
 import type { Lens } from '../room/live/live-class.ts';
 import type { Plan, Item } from '../lesson/plan/plan.ts';
@@ -49,8 +50,12 @@ export const FIRST_LESSON: Plan = {
     {
       watch: 'merge',
       minutes: 5,
+      notes: 'Leave it to them, and name what happens. G, K, M and E change the lens.',
+    },
+    {
+      ...CLOSING_QUESTION,
       notes:
-        'Leave it to them, and name what happens. G, K, M and E change the lens. To close: why can both sides of a partition add things, while only one can have a leader?',
+        'A last-write-wins register is a CRDT, too. It’s dangerous when a write builds on what was read. After ‘Finish’, the three choices stay on the projector. Ask which they’d use for a profile picture, a shared document and a unique user name.',
     },
   ],
 };

@@ -1,7 +1,7 @@
 import type { HandbookEntry } from '../handbook/entry.ts';
 
 export default {
-  goals: ['predict what last write wins keeps after a partition', 'state what a CRDT promises, and what it doesn’t'],
+  goals: ['predict what last write wins keeps after a partition', 'state what a CRDT promises, and what it costs'],
   before: {
     knowledge: 'Several nodes can hold copies of the same data.',
     labs: [],
@@ -23,14 +23,14 @@ export default {
     claim:
       'Replicas of a CRDT that have received the same updates have equivalent states. For replicas that exchange states, it’s enough that merging is commutative, associative and idempotent, and that merging an updated state with its predecessor gives the updated one. Last write wins qualifies if timestamps are unique and totally ordered, and even a local write only replaces a lower one.',
     leftOut:
-      'Nobody removes anything. ‘An entry per thing’ is really a sequence CRDT, which also orders the things. Nodes send edits in causal order, and rebuild each saved list from them.',
+      'Nobody removes or moves anything, so those slides are made up, and so are their ids. Of two entries in one place, Yjs puts the smaller client id first, and Automerge the larger operation id. Nodes send edits in causal order, and rebuild each saved list from them.',
     arranged:
       'The sides take turns. Pink saves last, and from five nodes on it’s the smaller side, or the longer list would seem to win. The teacher’s page replays the class’s edits in the same Yjs and Automerge that the phones run.',
   },
   objection: {
     question: 'With last write wins, the replicas converge, too. Isn’t that a CRDT as well?',
     answer:
-      'It is. A CRDT promises equal replicas without coordination, and not that every write survives. What survives depends on the data type, and one register is a poor choice for a list. Yjs also keeps only one of two concurrent writes to the same key.',
+      'It is. A CRDT promises equal replicas without coordination, and not that every write survives. What survives depends on the data type, and one register is a poor choice for a list. Yjs and Automerge also show only one of two concurrent writes to the same key, though Automerge lets you ask for the other.',
   },
   discussion: [
     {
@@ -39,9 +39,9 @@ export default {
         'Yes, whenever two nodes save before hearing from each other, even on one side. A partition only stretches that window.',
     },
     {
-      question: 'When is last write wins the right rule?',
+      question: 'Why can’t a replica just forget a deleted thing?',
       answer:
-        'It fits when a new value makes older ones worthless, such as one sensor’s latest reading. It’s dangerous when a write builds on what was read.',
+        'An addition that names it as its neighbour may still be on its way, and needs its place. So a tombstone stays. Yjs drops the deleted content and keeps the id, while Automerge keeps the whole history.',
     },
   ],
   problem: {

@@ -1,14 +1,14 @@
 import type { ClassPlay, TimeFormat } from '../../lesson/lab-kit/class-play.ts';
 import { type Concept, markedRight } from '../../lesson/lab-kit/question.ts';
 import { ideaSlide } from '../../lesson/lab-kit/telling.ts';
-import type { Side } from '../../room/activity/class-round.ts';
-import type { Panel, Slide, Thing } from '../../room/slides/slide.ts';
-import { say, type Words } from '../../room/slides/words.ts';
+import type { Slide, Thing } from '../../room/slides/slide.ts';
+import { say } from '../../room/slides/words.ts';
 import { term } from '../glossary.ts';
+import { ORDER_SLIDE, SURPRISES_SLIDE, TOMBSTONE_PANEL } from './crdt-slides.ts';
 import { analyseList, type ListFacts, type MergedThing, wonByClock, editsBehindWall } from './list-facts.ts';
-import { costSlide, madeUpSave, savesOf, tellOneOfList } from './list-slides.ts';
+import { costSlide, tellOneOfList } from './list-slides.ts';
 import { turnOf } from './list-steps.ts';
-import { listOf, listsOf, madeUp, pillOf, SIDES, gone } from './pictures.ts';
+import { listOf, listsOf, madeUp, pillOf, gone } from './pictures.ts';
 
 /** The lab ‘One list, two sides’. Both sides of a partition add to a list, and three engines merge the same edits. */
 
@@ -24,7 +24,6 @@ const CONCEPT: Concept = {
 
 /** A few things from one side's list, and the time at which that was saved. */
 interface Sample {
-  readonly side: Side;
   readonly things: readonly Thing[];
   readonly stamp: string;
 }
@@ -38,8 +37,8 @@ interface Meeting {
 
 const SAMPLE_SIZE = 2;
 const MADE_UP: Meeting = {
-  earlier: { side: 'blue', things: madeUp('blue', 'tent', 'map'), stamp: '10:01' },
-  later: { side: 'pink', things: madeUp('pink', 'rope', 'tea'), stamp: '10:02' },
+  earlier: { things: madeUp('blue', 'tent', 'map'), stamp: '10:01' },
+  later: { things: madeUp('pink', 'rope', 'tea'), stamp: '10:02' },
   isImagined: true,
 };
 
@@ -47,7 +46,6 @@ function meetingOf({ things, winner, rival }: ListFacts, timeOf: TimeFormat): Me
   if (!winner || !rival) return MADE_UP;
   const isClose = winner.wallClockMs - rival.wallClockMs < 1_000;
   const sampleLike = (last: MergedThing): Sample => ({
-    side: last.side!,
     stamp: timeOf(last.wallClockMs, isClose),
     // Short words fit best.
     things: things
@@ -65,7 +63,7 @@ function meetingOf({ things, winner, rival }: ListFacts, timeOf: TimeFormat): Me
 
 function registerSlide({ earlier, later, isImagined }: Meeting): Slide {
   return {
-    says: say`Last write wins keeps the whole list as one value. Of two concurrent writes, it drops one.`,
+    says: say`Last write wins converges too, but it keeps the whole list as one value. Of two concurrent writes, it drops one.`,
     panels: [
       {
         title: isImagined ? say`both sides write` : undefined,
@@ -92,48 +90,13 @@ function registerSlide({ earlier, later, isImagined }: Meeting): Slide {
   };
 }
 
-const CLOCK_SLIDE: Slide = {
-  says: say`Last write wins also trusts the clocks. If one is fast, the earlier write can win, and no error is reported.`,
-  panels: [
-    {
-      isImagined: true,
-      title: say`blue saves first, with a clock that is five minutes fast`,
-      picture: savesOf(madeUpSave('blue', 'stamp 10:06'), madeUpSave('pink', 'stamp 10:02')),
-      verdict: { says: say`Nodes only compare the timestamps` },
-    },
-  ],
-};
-
-/** One replica from each side, as Yjs and Automerge have it. */
-function replicasOf({ earlier, later, isImagined }: Meeting, title: Words, hasHealed: boolean): Panel {
-  const both = [earlier, later].sort((a, b) => SIDES.indexOf(a.side) - SIDES.indexOf(b.side));
-  const lists = both.map(({ side, things }) =>
-    listOf(say`A ${[side]} replica`, hasHealed ? both.flatMap((each) => each.things) : things, { tone: side }),
-  );
-  return { title, isImagined, picture: listsOf(lists, hasHealed ? 'equal' : 'wall') };
-}
-
 function tell(facts: ListFacts, timeOf: TimeFormat): Slide[] {
-  const meeting = meetingOf(facts, timeOf);
-  const [apart, healed] = meeting.isImagined
-    ? [say`there is a partition`, say`it heals, with Yjs`]
-    : [say`During the partition`, say`Afterwards, in Yjs`];
-  const { picture } = replicasOf(meeting, healed, true);
   return [
     costSlide(facts),
-    registerSlide(meeting),
-    CLOCK_SLIDE,
-    {
-      says: say`Neither side refused writes, so their replicas differed. Once the partition heals, they converge.`,
-      panels: [replicasOf(meeting, apart, false), replicasOf(meeting, healed, true)],
-      term: term('eventual consistency'),
-    },
-    ideaSlide(CONCEPT, {
-      picture,
-      isImagined: meeting.isImagined,
-      title: meeting.isImagined ? say`Yjs merges both sides’ things` : say`In Yjs, both sides’ things are left`,
-      verdict: { says: say`Yjs and Automerge are CRDTs` },
-    }),
+    registerSlide(meetingOf(facts, timeOf)),
+    ORDER_SLIDE,
+    SURPRISES_SLIDE,
+    ideaSlide(CONCEPT, TOMBSTONE_PANEL),
   ];
 }
 
@@ -147,7 +110,7 @@ const lab: ClassPlay<ListFacts> = {
   },
   concept: CONCEPT,
   explanation:
-    'During the partition, each side saved a list without the other’s things. Those writes were concurrent, and last write wins keeps only the one with the highest timestamp. Yjs and Automerge are CRDTs that give each thing an entry of its own, so their replicas converge without losing an addition.',
+    'During the partition, each side saved a list without the other’s things. Those writes were concurrent, and last write wins keeps only the one with the highest timestamp. Yjs and Automerge are CRDTs that give each thing an entry of its own, so their replicas converge without losing an addition. They pay with ids and tombstones, and for one key they also keep only one value.',
   setUp: listsOf(
     [
       listOf(say`Blue list`, madeUp('blue', 'tent', 'map', 'torch'), { tone: 'blue', note: say`Saved at 10:01` }),

@@ -1,7 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { FIRST_LESSON } from '#src/course/bundled-plans.ts';
 import { CHAPTERS, whyNoWhatIf } from '#src/course/contents.ts';
+import { CHOICES } from '#src/course/first-lesson-ending.ts';
 import { term } from '#src/course/glossary.ts';
 import { entryOf } from '#src/course/handbook/entries.ts';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
@@ -450,4 +452,23 @@ test('PLAN-4 a plan ends with its lab’s term, and ‘Next’ saves the results
   for (const text of [asked.question, '✓ No: 1', asked.why, variant!, result!, ...forTheExam])
     expect(saved).toContain(text);
   expect(saved).not.toContain(notes);
+});
+
+test('the first lesson ends on when to choose which, and the saved lesson says it, too', async () => {
+  const room = await openClass();
+  const { teacher } = room;
+  await room.join(1);
+  await teacher.order(({ plan }) => plan({ ...FIRST_LESSON, steps: FIRST_LESSON.steps.slice(-1) }));
+
+  for (const kind of ['step', 'answers', 'play', 'step'] as const) {
+    await teacher.next(kind);
+    await draw(teacher);
+    await fitsBothProjectors();
+  }
+
+  for (const { when } of CHOICES) await sees(page, 'closing-choice', when);
+  await teacher.next('save');
+  const saved = await savedLesson(() => draw(teacher));
+  for (const { when } of CHOICES) expect(saved).toContain(when);
+  await page.setViewportSize(SMALL);
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { CLASS_SIZES } from '#client/session/simulated/settings.ts';
 import { LESSONS } from '#src/course/bundled-plans.ts';
+import { CLOSING_QUESTION } from '#src/course/first-lesson-ending.ts';
 import type { ButtonKind } from '#src/lesson/lead/press.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
@@ -65,7 +66,13 @@ test('28 students get through the first lesson with one key, while another third
   expect(await puller!.act(({ session }) => session.unplugClassmate(victim!.id))).toBeNull();
   await teacher.next('step');
   await room.until('the end of that right', () => !puller!.shows.mayUnplug && victim!.shows.self.plugged);
-  await teacher.next('save');
+
+  // The lesson ends with the question that joins its acts.
+  for (const kind of ['answers', 'play', 'step', 'save'] as const) await teacher.next(kind);
+  expect(teacher.shows.rounds.at(-1)).toMatchObject({
+    question: CLOSING_QUESTION.question,
+    story: CLOSING_QUESTION.why,
+  });
   expect(teacher.controls).toMatchObject({ isSaved: true, next: null });
 
   const slides = teacher.shows.rounds.find(({ name }) => name === 'one-list-two-sides')!.slides!;
@@ -73,5 +80,5 @@ test('28 students get through the first lesson with one key, while another third
   expect(things.length).toBeGreaterThanOrEqual(18);
   expect(things.filter(({ fate }) => fate === 'kept').length).toBeLessThan(things.length);
   expect(keptByLibraries(slides)).toEqual([things.length, things.length]);
-  expect(teacher.shows.rounds).toHaveLength(labs.length);
+  expect(teacher.shows.rounds).toHaveLength(labs.length + 1);
 });

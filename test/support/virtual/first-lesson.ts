@@ -38,12 +38,17 @@ export async function teachFirstLesson(room: VirtualClass, onOpened?: (index: nu
     await teacher.next('step');
     expect(teacher.shows.plan!.itemIndex).toBe(index);
     await onOpened?.(index);
-    if (!('lab' in item)) continue;
+    if ('watch' in item) continue;
 
     await room.until('all answers', () => {
       const { answeredCount = 0, expectedCount = 0 } = teacher.shows.activity ?? {};
       return answeredCount >= Math.max(students.length, expectedCount);
     });
+    if ('question' in item) {
+      for (const kind of ['answers', 'play'] as const) await teacher.next(kind);
+      for (const student of students) await student.reaches('result');
+      continue;
+    }
     await teacher.startRound();
     if (teacher.shows.activity!.classRound)
       await teacher.playClassSteps(Math.min(WORKING_MS + students.length * PER_WRITER_MS, MAX_WORKING_MS));

@@ -157,7 +157,7 @@
             </details>
           {/if}
         {:else if activity.story !== null}
-          <p>{activity.story}</p>
+          <p class="story">{activity.story}</p>
         {/if}
       </Boundary>
       {#if activity.isLab}<p><Sentence words={[explanation ?? '']} explainsTerms /></p>{/if}
@@ -236,7 +236,8 @@
 
   /** Some have several lines, such as a list of rules, a chat or two clocks. */
   .setup,
-  .role {
+  .role,
+  .story {
     white-space: pre-line;
   }
 

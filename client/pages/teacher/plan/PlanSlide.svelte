@@ -1,12 +1,15 @@
 <script lang="ts">
+  import { endsWithClosingQuestion } from '#src/course/first-lesson-ending.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import HowToJoin from '../room/HowToJoin.svelte';
   import type { TeacherPageState } from '../teacher-page-state.svelte.ts';
   import LessonIdeas from './LessonIdeas.svelte';
+  import WhenToUseWhich from './WhenToUseWhich.svelte';
 
   /**
    * The slide before a lesson and after it: how to join while a class arrives, and the ideas that it has met once
-   * its plan is over. A plan is a list of items (`steps`), such as labs, and `itemIndex` is -1 before the first.
+   * its plan is over. The first lesson ends on the answer to its closing question instead. A plan is a list of items
+   * (`steps`), such as labs, and `itemIndex` is -1 before the first.
    */
   interface Props {
     snapshot: TeacherSnapshot;
@@ -23,6 +26,8 @@
   <section class="slide arrival" aria-label="How to join">
     <HowToJoin {snapshot} {actions} {pageState} {title} />
   </section>
+{:else if endsWithClosingQuestion(plan.plan)}
+  <WhenToUseWhich />
 {:else}
   <section class="slide pictured end" aria-labelledby="plan-is-over">
     <h2 id="plan-is-over" class={{ 'visually-hidden': hasIdeas }}>That was ‘{title}’.</h2>

@@ -54,7 +54,7 @@
         </li>
       {/each}
     </ul>
-    {#if round.name === OWN_QUESTION}<p><b>{round.result}</b> {round.story ?? ''}</p>
+    {#if round.name === OWN_QUESTION}<p class="solution"><b>{round.result}</b> {round.story ?? ''}</p>
     {:else}
       <Result activity={round} isLive={false}>
         {#if round.plot}<div class="dots"><BarChart plot={round.plot} /></div>{/if}
@@ -97,6 +97,10 @@
   h2 {
     color: var(--text);
     font-size: 1.5rem;
+  }
+
+  .solution {
+    white-space: pre-line;
   }
 
   .dots {

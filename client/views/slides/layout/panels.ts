@@ -45,6 +45,8 @@ export const FRAMES = {
   idea: { width: 720, height: 476 },
   /** One of four pictures at the end of a lesson. */
   recalled: { width: 610, height: 280 },
+  /** One of three pictures on the first lesson's last slide. */
+  choice: { width: 384, height: 240 },
   question: { width: 720, height: 350 },
   /** At this width, words have 13 pixels on a phone of 390. */
   questionOnPhone: { width: 680, height: 350 },
