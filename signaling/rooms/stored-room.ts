@@ -22,7 +22,7 @@ export type SeatKind = v.InferOutput<typeof seatKindSchema>;
 export const DEFAULT_ROOM_NAME = 'Our class';
 
 /** Raise it with every change of what is stored of a room, including its state and its open lab. */
-export const ROOM_FORMAT = 9;
+export const ROOM_FORMAT = 10;
 
 /** The part of a room that survives a restart. Its seats have no names: tabs send those again when they reconnect. */
 export const roomRecordSchema = v.strictObject({

@@ -20,10 +20,10 @@ export interface WritingTab {
   openBoard?(): Promise<void>;
   /** @returns when it was written */
   write(key: string): number;
-  /** Appends to the list, in Yjs and in Automerge. */
-  addThing(): void;
-  /** How many things Automerge has. Null until it's loaded. */
-  thingCount(): number | null;
+  /** Puts the tab's own thing on the list, or takes it off, in Yjs and in Automerge. */
+  moveThing(isOn: boolean): void;
+  /** How many moves Automerge has got. Null until it's loaded. */
+  moveCount(): number | null;
   /** Every entry that has arrived so far, including its own, with the time of arrival. */
   arrivals(): readonly Arrival[];
 }
@@ -204,8 +204,11 @@ function writeThroughConsole(): void {
   });
   window.writingTab = {
     links: () => window.netsplit?.peers().filter(({ link }) => link === 'open').length ?? 0,
-    addThing: () => void window.netsplit!.live.add(),
-    thingCount: () => window.netsplit!.live.state().replicas.automerge?.length ?? null,
+    moveThing: (isOn) => void window.netsplit!.live[isOn ? 'add' : 'remove'](),
+    moveCount() {
+      const { replicas, vector } = window.netsplit!.live.state();
+      return replicas.automerge && Object.values(vector).reduce((sum, count) => sum + count, 0);
+    },
     async openBoard() {
       await window.netsplit!.board.state('crdt');
       isBoardOpen = true;

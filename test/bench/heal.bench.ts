@@ -28,6 +28,7 @@ export async function run(): Promise<Row[]> {
     await live.leaderAmong();
     baseline.push(await secondsUntilAgreed(addEverywhere));
 
+    await live.begin('list');
     await live.change({ do: 'split' });
     const things = await addEverywhere();
     await room.pass(SPLIT_FOR_MS);

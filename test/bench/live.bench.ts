@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import type { NetsplitConsole } from '#client/session/student/console/console.ts';
+import { MOVE_EVERY_MS } from '#src/protocols/list/moves.ts';
 import { LENSES } from '#src/room/live/live-class.ts';
 import { launchBrowser } from '../support/browsers/browser.ts';
 import { type PhoneInClass, withPhoneInClass } from '../support/phones/phone-in-class.ts';
@@ -12,19 +13,20 @@ import { besideYWebrtc, LIMIT, openClass, type Side } from './beside-y-webrtc.ts
 import { compare, type Row } from './section.ts';
 import { netSpent, rememberConnections, spentBy } from './spent.ts';
 
-/** The live class while 28 students each add a thing every five seconds. */
+/** The live class while 28 students each make a move as often as their phones allow. */
 
 const RUNS = 3;
-const CLASS_SIZE = 28;
-const THING_EVERY_MS = 5_000;
+/** A little longer than a phone's wait, so that a late timer doesn't get the next move refused. */
+const THING_EVERY_MS = MOVE_EVERY_MS + 500;
 
 const SLOWER = 4;
 const FRAMES_COUNTED_MS = 4_000;
 const TAPS = 7;
 
-/** No machine runs 28 tabs of y-webrtc, so these add as many things as a whole class. Its cost rises with the tabs. */
+/** No machine runs 28 tabs of y-webrtc. Its cost rises with the tabs. */
 const TABS = 9;
-const THINGS_EACH = { warmUp: 7, measured: 14 };
+/** They're even, so each tab begins by putting its thing on. */
+const THINGS_EACH = { warmUp: 2, measured: 8 };
 const IDLE_MS = 10_000;
 const PHONE = { width: 390, height: 844 };
 
@@ -46,12 +48,11 @@ async function costOfEdit(side: Side) {
     await side.showList(browser, pages);
     let things = 0;
     const haveAll = () =>
-      Promise.all(
-        pages.map((page) => holds(page, (count) => window.writingTab!.thingCount() === count, things, LIMIT)),
-      );
+      Promise.all(pages.map((page) => holds(page, (count) => window.writingTab!.moveCount() === count, things, LIMIT)));
     const allAdd = async (count: number) => {
-      const everyMs = (THING_EVERY_MS * TABS) / CLASS_SIZE;
-      await Promise.all(pages.map((page, nth) => page.evaluate(addThings, [count, nth / TABS, everyMs] as const)));
+      await Promise.all(
+        pages.map((page, nth) => page.evaluate(makeMoves, [count, nth / TABS, THING_EVERY_MS] as const)),
+      );
       things += count * TABS;
     };
     await haveAll();
@@ -71,11 +72,11 @@ async function costOfEdit(side: Side) {
 }
 
 /** Runs in the page. @param turn where in each period this tab comes, from 0 to 1 */
-async function addThings([count, turn, everyMs]: readonly [number, number, number]): Promise<void> {
+async function makeMoves([count, turn, everyMs]: readonly [number, number, number]): Promise<void> {
   const startedAt = performance.now();
   for (let nth = 0; nth <= count; nth++) {
     await new Promise((due) => setTimeout(due, startedAt + Math.min(count, nth + turn) * everyMs - performance.now()));
-    if (nth < count) window.writingTab!.addThing();
+    if (nth < count) window.writingTab!.moveThing(nth % 2 === 0);
   }
 }
 
@@ -100,7 +101,7 @@ async function inWholeClass({ teacher, phone, simulatedStudents }: PhoneInClass)
     return { frameRates, taps };
   };
   const quiet = await measure();
-  await (await simulatedWorkerOf(teacher.page)).evaluate(keepAdding, THING_EVERY_MS);
+  await (await simulatedWorkerOf(teacher.page)).evaluate(keepMoving, THING_EVERY_MS);
   await delay(2 * THING_EVERY_MS);
   const busy = await measure();
   return [
@@ -114,7 +115,7 @@ async function inWholeClass({ teacher, phone, simulatedStudents }: PhoneInClass)
 
 /** From the click to the end of the first frame whose page has changed under the finger. */
 async function msToShowTap(page: Page): Promise<number> {
-  const thing = button(page, LIVE.anyThing).first();
+  const thing = button(page, LIVE.ownThing);
   const watch = await thing.evaluateHandle((element) => ({
     shown: new Promise<number>((resolve) => {
       element.addEventListener(
@@ -132,7 +133,7 @@ async function msToShowTap(page: Page): Promise<number> {
   }));
   await thing.tap();
   const ms = await watch.evaluate(({ shown }) => shown);
-  await delay(THING_EVERY_MS / 2);
+  await delay(THING_EVERY_MS);
   return ms;
 }
 
@@ -147,7 +148,14 @@ async function framesASecond(forMs: number): Promise<number> {
 declare const classmates: readonly NetsplitConsole[];
 
 /** Runs in the simulated students' worker. */
-function keepAdding(everyMs: number): void {
-  for (const [nth, { live }] of classmates.entries())
-    setTimeout(() => setInterval(() => void live.add(), everyMs), (everyMs * nth) / classmates.length);
+function keepMoving(everyMs: number): void {
+  for (const [nth, { live }] of classmates.entries()) {
+    let isOn = false;
+    const move = () => {
+      void live[isOn ? 'remove' : 'add']();
+      isOn = !isOn;
+      setTimeout(move, everyMs);
+    };
+    setTimeout(move, (everyMs * nth) / classmates.length);
+  }
 }

@@ -7,18 +7,18 @@ const USAGE = `npm run test:long -- PIECE [VITEST'S OPTIONS]
 npm run test:long -- --all     every piece, one after the other, which takes hours
 npm run test:long -- --list    the names of all pieces, as JSON
 
-Runs one piece of the long tier. It's stopped, and fails, after ${MAX_PIECE_MINUTES} minutes.
+Runs one piece of the long tier. It's stopped, and fails, after ${MAX_PIECE_MINUTES} minutes. The list's two pieces take about an hour each.
 NETSPLIT_TEST_MINUTES gives a slow machine more time.
 
 ${SUBJECT_PIECES.map(({ name, guards }) => `  ${name.padEnd(18)}${guards}`).join('\n')}
 
 Each lab is a piece, too: ${LAB_PIECES.map(({ name }) => name).join(', ')}.`;
 
-function passes({ paths, titles }: Piece, options: readonly string[]): boolean {
+function passes({ paths, titles, minutes = MAX_PIECE_MINUTES }: Piece, options: readonly string[]): boolean {
   const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--mode', 'long', '--hideSkippedTests'];
   const { status } = spawnSync(process.execPath, [...vitest, ...paths, '-t', titles.source, ...options], {
     cwd: REPOSITORY,
-    env: { NETSPLIT_TEST_MINUTES: String(MAX_PIECE_MINUTES), ...process.env },
+    env: { NETSPLIT_TEST_MINUTES: String(minutes), ...process.env },
     stdio: 'inherit',
   });
   return status === 0;

@@ -39,7 +39,7 @@ try {
   await server.stop();
 }
 
-/** Twenty seconds: a thing spreads, four plugs partition the class, both sides add things, and the plugs go back in. */
+/** Twenty seconds: a thing spreads, four plugs partition the class, both sides edit the list, and the plugs go back in. */
 async function film(teacher: Teacher): Promise<Frame[]> {
   const { page } = teacher;
   const students = await teacher.classmates(CLASS);
@@ -50,8 +50,7 @@ async function film(teacher: Teacher): Promise<Frame[]> {
   const ids = await Promise.all(students.map(async (student) => (await student.call('self')).id));
   const seats = await page.evaluate(() => window.netsplit!.teacher!.live()!.seats);
   const at = (row: number, column: number) => students[ids.indexOf(seats[row]![column]!)]!;
-  const add = (row: number, column: number, thing: string) =>
-    at(row, column).run(({ live }, name) => live.add(name), thing);
+  const add = (row: number, column: number) => at(row, column).run(({ live }) => live.add());
 
   const frames: Frame[] = [];
   const shoot = async (ms: number, afterMs = FRAME_MS) => {
@@ -62,7 +61,7 @@ async function film(teacher: Teacher): Promise<Frame[]> {
   /** Long enough for a thing to cross a side, so that nothing is lost before the heal. */
   const spreadMs = 6 * FRAME_MS;
 
-  await add(1, 1, 'tent');
+  await add(1, 1);
   for (let hop = 0; hop < 6; hop++) await shoot(FRAME_MS, FRAME_MS / 2);
   await shoot(1_600, spreadMs);
   await page.keyboard.press('m');
@@ -71,17 +70,19 @@ async function film(teacher: Teacher): Promise<Frame[]> {
     await student.call('unplug');
     await shoot(700, 1_000);
   }
-  for (const [row, left, right] of [
-    [0, 'guitar', 'cake'],
-    [2, 'camera', 'pizza'],
-    [3, 'bike', 'umbrella'],
-  ] as const) {
-    await add(row, 1, left);
+  await at(1, 1).run(({ live }) => live.remove());
+  await shoot(700, 1_000);
+  for (const row of [0, 2, 3]) {
+    await add(row, 1);
     await shoot(700, 1_000);
-    await add(row, 5, right);
+    await add(row, 5);
     await shoot(700, spreadMs);
   }
-  await shoot(2_000);
+  await page.evaluate(() => window.netsplit!.teacher!.live({ mayMove: true }));
+  await delay(spreadMs);
+  for (const column of [0, 6]) await at(1, column).run(({ live }) => live.move('guitar'));
+  await delay(spreadMs);
+  await shoot(3_000);
   await page.keyboard.press('h');
   await shoot(7_000, 4 * spreadMs);
   return frames;

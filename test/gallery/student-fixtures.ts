@@ -232,7 +232,7 @@ export const studentActions: StudentActions = {
   plug: note('plug'),
   setCut: () => null,
   unplugClassmate: () => Promise.resolve(REFUSALS['too-soon']),
-  addThing: note('addThing'),
+  moveThing: note('moveThing'),
   restart: note('restart'),
   retry: note('retry'),
   answer: note('answer'),

@@ -16,6 +16,8 @@ export interface Piece {
   readonly paths: readonly string[];
   /** Which of their tests it has. */
   readonly titles: RegExp;
+  /** In place of `MAX_PIECE_MINUTES`, for a piece whose single tests take that long. */
+  readonly minutes?: number;
 }
 
 export const LAB_PIECES: readonly Piece[] = LABS.map(({ name, title }) => ({
@@ -69,6 +71,14 @@ export const SUBJECT_PIECES: readonly Piece[] = [
     'long/class/live-hall.',
     'long/browser/simulated-class.',
   ]),
+  {
+    ...piece('list', 'that the list’s marks are true, and that both rounds show their lessons', [
+      'quick/src/protocols/list/',
+      'slow/class/fair-merge.',
+    ]),
+    minutes: 90,
+  },
+  { ...piece('long-list', 'that no page freezes after 45 minutes of tapping', ['long/class/long-list.']), minutes: 90 },
   piece('lead', 'a lesson in which the teacher and the class do anything', [
     'slow/class/monkey.',
     'slow/class/mishaps.',

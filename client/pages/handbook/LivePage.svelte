@@ -10,32 +10,33 @@
   const LENSES = [
     {
       lens: 'gossip',
-      shows: 'The arrows show from which neighbour each node has got one thing.',
+      shows: 'The arrows show from which neighbour each node has got one edit.',
       tries: [
-        'Ask how many hops a thing needs from one corner to the opposite one. Then let a student in a corner add one.',
-        'Slow a link down. The thing takes the way round it.',
-        'Split the class. The thing waits at the wall, and anti-entropy brings it across when you heal.',
+        'Ask how many hops an edit needs from one corner to the opposite one. Then let a student in a corner put their thing on.',
+        'Slow a link down. The edit takes the way round it.',
+        'Split the class. The edit waits at the wall, and anti-entropy brings it across when you heal.',
       ],
       lab: 'rumours',
     },
     {
       lens: 'clocks',
-      shows: 'Each thing carries a vector, which counts how many things of each node its author had seen.',
+      shows: 'Each edit carries a vector, which counts how many edits of each node its author had seen.',
       tries: [
-        'Let one student add a thing, and another only when it has reached them. The first happened before the second.',
-        'Let two in opposite corners tap at once. Their things are concurrent, without any fault.',
-        'Split the class, and leave a minute between the two sides’ things. They’re still concurrent.',
+        'Let one student tap, and another only when that edit has reached them. The first happened before the second.',
+        'Let two in opposite corners tap at once. Their edits are concurrent, without any fault.',
+        'Split the class, and leave a minute between the two sides’ edits. They’re still concurrent.',
       ],
       lab: 'who-knew-what',
     },
     {
       lens: 'merge',
       shows:
-        'Every phone has three replicas of the list. Last write wins treats the whole list as one value. Yjs and Automerge are CRDT libraries, which merge it thing by thing.',
+        'Every phone has three replicas of the list. Last write wins treats the whole list as one value. Yjs and Automerge are CRDT libraries, which merge it thing by thing. A thing is missing if its owner last put it on and it’s gone, and back if its owner last took it off and it’s there.',
       tries: [
-        'Split the class, and let both sides add things. Before you heal, ask which things will stay.',
-        'Let everybody tap at once, without a wall. Last write wins loses things all the same. Then make the hops quicker.',
-        'Let a student unplug, add a thing, and come back.',
+        'In the first round, students put their own thing on and take it off. Split the class, and before you heal, ask which edits will stay.',
+        'Let everybody tap without a wall. Last write wins loses edits all the same: the cause is concurrency. Then make the hops quicker.',
+        'In the second round, let both sides move the pizza to the front. Neither library has a move, so each side deletes it and inserts a copy, and both copies stay. Loro’s movable list avoids that.',
+        'Press Why? to see the timestamps, ids and tombstones of one conflict. Then compare the bytes: only last write wins doesn’t grow with every edit.',
       ],
       lab: 'one-list-two-sides',
     },
@@ -44,7 +45,7 @@
       shows: 'Raft’s election runs all the while. A leader needs the votes of a quorum: more than half of the voters.',
       tries: [
         'Unplug the leader. Another is elected in a later term, while the old one still believes that it leads.',
-        'Draw walls until no partition has a quorum. Nobody is elected, but everybody can still add things.',
+        'Draw walls until no partition has a quorum. Nobody is elected, but everybody can still edit the list.',
         'Heal after the smaller side has had a few candidates. Their higher term deposes the leader, which Raft’s PreVote extension would prevent.',
       ],
       lab: 'two-kings',
@@ -58,7 +59,7 @@
   <h1>The live class</h1>
   <p>
     Each student’s phone is a node with a seat in a grid, and only talks to its neighbours. The nodes keep one list, and
-    elect a leader. Students add things, cut links and pull plugs, and you are the network. Press
+    elect a leader. Students edit it, cut links and pull plugs, and you are the network. Press
     <b>Start the live class</b> in your room. <b>Next</b> then splits the class, heals it, and goes on to the next of four
     lenses, which all show the same running system.
   </p>
@@ -82,7 +83,7 @@
   <h2>What a real system does differently</h2>
   <p>
     The grid is there so that the class can see every link, and cut enough of them. It’s a slow way to gossip: among n
-    nodes, a thing needs on the order of √n hops to reach everybody, where gossip with random peers needs on the order
+    nodes, an edit needs on the order of √n hops to reach everybody, where gossip with random peers needs on the order
     of log n rounds. And a real Raft cluster has three or five voters, each with a connection to all others.
   </p>
 </section>

@@ -109,6 +109,7 @@
     { key: 'Q', action: 'show the QR code to the class' },
     { key: 'C', action: 'the class and its settings, next to the picture' },
     { key: 'G, K, M, E', action: 'in the live class: the lenses Gossip, Clocks, Merge and Leader' },
+    { key: 'S', action: 'in the live class: stop all hands, or let them go on' },
     { key: 'A', action: 'who wrote these words, and hide them; ← and → go to other words' },
     { key: 'V', action: 'look closer at the nodes and their links' },
     { key: 'R', action: 'presets' },

@@ -242,8 +242,10 @@ export class TeacherPageState extends StageState {
   /** Returns whether the key is one of the live class's own. */
   #handleLiveKey(key: string): boolean {
     const lens = LENSES.find((name) => LENS_KEYS[name] === key);
+    const paused = !this.#snapshot().live?.activity.paused;
     if (lens) this.press({ do: 'change live class', change: { do: 'set', settings: { lens } } });
     else if (key === 'h') this.press({ do: 'change live class', change: { do: 'heal' } });
+    else if (key === 's') this.press({ do: 'change live class', change: { do: 'set', settings: { paused } } });
     else if (key === 'v') this.toggleLookingCloser();
     else return false;
     return true;

@@ -17,3 +17,10 @@ export function coalesced(timers: Pick<Timers, 'after'>, waitMs: () => Milliseco
   };
   return request;
 }
+
+/** Between two steps of long work, the page's other tasks get this long. */
+const STEP_GAP_MS: Milliseconds = 10;
+
+/** Returns a function that has `step` called again and again, until that returns false. */
+export const inSteps = (timers: Pick<Timers, 'after'>, step: () => boolean): (() => void) =>
+  coalesced(timers, () => STEP_GAP_MS, step);

@@ -1,3 +1,4 @@
+import type { LibraryListFactory } from '#src/protocols/list/library-list.ts';
 import type { EngineName } from '#src/protocols/merge/engine.ts';
 import type { EngineFactory } from '#src/protocols/merge/engines.ts';
 import type { WebAssemblyEngine } from '#src/protocols/merge/light-engines.ts';
@@ -27,6 +28,7 @@ export class EngineCache {
   readonly #loaded: Map<EngineName, EngineFactory>;
   /** For engines that aren't loaded: the share that has been downloaded, from 0 to 1, or why the download failed. */
   readonly #downloadStates: Map<EngineName, { readonly share: number } | LoadFailure>;
+  readonly #lists = new Map<EngineName, LibraryListFactory>();
   readonly #downloads = new Map<EngineName, Promise<void>>();
   readonly #onChange: (name: EngineName) => void;
 
@@ -42,6 +44,11 @@ export class EngineCache {
 
   get(name: EngineName): EngineFactory | undefined {
     return this.#loaded.get(name);
+  }
+
+  /** The live class's list in a library that has been downloaded. */
+  listOf(name: EngineName): LibraryListFactory | undefined {
+    return this.#lists.get(name);
   }
 
   /** From 0 to 1. Null unless the engine's WebAssembly is being downloaded. */
@@ -66,10 +73,11 @@ export class EngineCache {
   async #download(name: LibraryEngine): Promise<void> {
     this.#downloadStates.delete(name);
     try {
-      const factory = await loadEngine(name, ({ received, total }) => {
+      const { factory, list } = await loadEngine(name, ({ received, total }) => {
         this.#downloadStates.set(name, { share: received / total });
         this.#onChange(name);
       });
+      if (list) this.#lists.set(name, list);
       this.#loaded.set(name, factory);
       this.#downloadStates.delete(name);
     } catch (error) {
@@ -94,23 +102,30 @@ const PAGE_TIMERS: Pick<Timers, 'after'> = {
 async function loadEngine(
   name: LibraryEngine,
   onProgress: (fetched: DownloadProgress) => void,
-): Promise<EngineFactory> {
+): Promise<{ readonly factory: EngineFactory; readonly list?: LibraryListFactory }> {
   if (name === 'yjs') {
-    const { YjsEngine } = await import('#src/protocols/merge/yjs/yjs-engine.ts');
-    return (context) => new YjsEngine(context);
+    const [{ YjsEngine }, { YjsList }] = await Promise.all([
+      import('#src/protocols/merge/yjs/yjs-engine.ts'),
+      import('#src/protocols/list/yjs-list.ts'),
+    ]);
+    return { factory: (context) => new YjsEngine(context), list: (self) => new YjsList(self) };
   }
   if (name === 'automerge') {
-    const [{ loadAutomerge }, { AutomergeEngine }] = await Promise.all([
+    const [{ loadAutomerge }, { AutomergeEngine }, { AutomergeList }] = await Promise.all([
       import('../../platform/wasm/load-automerge.ts'),
       import('#src/protocols/merge/automerge/automerge-engine.ts'),
+      import('#src/protocols/list/automerge-list.ts'),
     ]);
     const library = await loadAutomerge(PAGE_TIMERS, onProgress);
-    return (context) => new AutomergeEngine(context, library);
+    return {
+      factory: (context) => new AutomergeEngine(context, library),
+      list: (self) => new AutomergeList(self, library),
+    };
   }
   const [{ loadLoro }, { LoroEngine }] = await Promise.all([
     import('../../platform/wasm/load-loro.ts'),
     import('#src/protocols/merge/loro/loro-engine.ts'),
   ]);
   const library = await loadLoro(PAGE_TIMERS, onProgress);
-  return (context) => new LoroEngine(context, library);
+  return { factory: (context) => new LoroEngine(context, library) };
 }

@@ -81,6 +81,7 @@ export class ReplaySession {
   problem = $state<string | null>(null);
 
   #redrawThrottle = new Publisher(() => this.#updateFrame());
+  #catchUpTimer: ReturnType<typeof setTimeout> | undefined;
 
   start(): void {
     this.#redrawThrottle.start();
@@ -88,6 +89,7 @@ export class ReplaySession {
 
   stop(): void {
     this.#redrawThrottle.stop();
+    clearTimeout(this.#catchUpTimer);
   }
 
   /** If the new file can't be read, the current one stays open. */
@@ -124,6 +126,7 @@ export class ReplaySession {
       const activity = await ReplayedActivity.load(activities, traceIndex, names, head.faces);
       const recording = new OpenRecording(name, head, traceIndex, names, activity.labs.length > 0 ? activity : null);
       this.state = { status: 'open', recording, frame: recording.currentFrame() };
+      this.#catchUp(recording);
       if (!activity.isComplete) this.problem = LABS_LEFT_OUT_TEXT;
     } catch (error) {
       reportError(error);
@@ -146,6 +149,15 @@ export class ReplaySession {
     if (frame.position === position && frame.isPlaying === isPlaying && frame.speed === speed) return;
     this.state = { ...state, frame: state.recording.currentFrame() };
     if (isPlaying) this.#redrawThrottle.publishSoon();
+    this.#catchUp(state.recording);
+  }
+
+  /** After a long jump, the live class's list takes some steps to get there. */
+  #catchUp(recording: OpenRecording, hasStepped = false): void {
+    clearTimeout(this.#catchUpTimer);
+    if (this.state.status !== 'open' || this.state.recording !== recording) return;
+    if (recording.activity?.live?.catchUp()) this.#catchUpTimer = setTimeout(() => this.#catchUp(recording, true));
+    else if (hasStepped) this.state = { ...this.state, frame: recording.currentFrame() };
   }
 }
 

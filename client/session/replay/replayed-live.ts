@@ -4,7 +4,6 @@ import { LiveWatch, WATCHED_PROTOCOLS } from '#src/lesson/observer/live/live-wat
 import type { ActivityAnnotation } from '#src/lesson/observer/played-round.ts';
 import type { Annotation, TraceIndex } from '#src/node/trace/trace-index.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
-import { OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
 import type { LiveClass } from '#src/room/live/live-class.ts';
 import { linksOf } from '#src/room/live/seating.ts';
 import { EngineCache } from '../loading/engine-cache.ts';
@@ -24,13 +23,13 @@ export class ReplayedLive {
   private constructor(versions: readonly LiveVersion[], traceIndex: TraceIndex, engines: EngineCache) {
     const events = WATCHED_PROTOCOLS.flatMap((protocol) => traceIndex.annotationsOf(protocol));
     this.#entries = [...versions, ...events].sort((a, b) => a.at - b.at);
-    this.#newWatch = () => new LiveWatch(boardsOf(traceIndex), (name) => engines.get(name));
+    this.#newWatch = () => new LiveWatch(boardsOf(traceIndex), (name) => engines.listOf(name));
     this.#watch = this.#newWatch();
   }
 
   /** If a library can't be downloaded, the lens ‘Merge’ goes without it. */
   static async load(versions: readonly LiveVersion[], traceIndex: TraceIndex): Promise<ReplayedLive> {
-    const engines = new EngineCache(OUR_ENGINES_BY_NAME);
+    const engines = new EngineCache({});
     await Promise.all([engines.load('yjs'), engines.load('automerge')]);
     return new ReplayedLive(versions, traceIndex, engines);
   }
@@ -43,6 +42,11 @@ export class ReplayedLive {
     }
     while ((this.#entries[this.#givenCount]?.at ?? Infinity) <= now) this.#give(this.#entries[this.#givenCount++]!);
     return this.#live ? this.#watch.view({ ...this.#live, now, isReplay: true }) : null;
+  }
+
+  /** Takes a step if the last view has lacked the lists, and returns whether it has. */
+  catchUp(): boolean {
+    return this.#watch.catchUp();
   }
 
   #give(entry: LiveVersion | Annotation): void {

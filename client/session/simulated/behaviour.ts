@@ -6,19 +6,26 @@ import { shuffled } from '#src/node/runtime/shuffled.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Timers } from '../../platform/time/timers.ts';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
+import { SHARED_THINGS } from '#src/protocols/list/things.ts';
+import { type Intent, MOVE_EVERY_MS } from '#src/protocols/list/moves.ts';
 import { SENTENCES, SILLY_SENTENCES, SILLY_THINGS, THINGS } from './words.ts';
 import { firstOffered, type Offers } from '#src/lesson/lab-kit/class-play.ts';
 
 /**
- * What simulated students do without being asked: answer questions, add things or type in the
+ * What simulated students do without being asked: answer questions, move things or type in the
  * live class, and so on. They only see what a student's page shows, and only do what
  * it allows. A student's seat is their index in the simulated class, from 0. A lecture is a class of about 100.
  */
 
 /** What a student's page shows. */
 export interface StudentScreen {
-  /** Null unless the live class is on. `offers` are the things to add, and the neighbours are those with an open link. */
-  readonly live: { readonly offers: readonly string[]; readonly neighbourIds: readonly NodeId[] } | null;
+  /** Null unless the live class is on, and the teacher lets the students act. */
+  readonly live: {
+    /** What the button for their own thing does, and whether shared things may be moved. Null while they have to wait. */
+    readonly moves: { readonly own: 'on' | 'off'; readonly mayMove: boolean } | null;
+    /** Those with an open link. */
+    readonly neighbourIds: readonly NodeId[];
+  } | null;
   /** The open question, which `round` identifies. `right` lists its right answers, if the node knows any. */
   readonly question: {
     readonly round: number;
@@ -50,7 +57,7 @@ export interface PhoneUser {
   text(): string;
   answer(text: string): void;
   edit(action: BoardAction): void;
-  addThing(name: string): void;
+  moveThing(kind: Intent['kind'], shared?: string): void;
   setCut(id: NodeId, isCut: boolean): void;
   pullPlug(id: NodeId): void;
   sleep(): void;
@@ -74,6 +81,8 @@ export const PAUSES_MS = {
   beforeErasing: [25_000, 35_000],
   /** For the whole class. Most things or sentences have crossed it before the next one comes. */
   betweenThings: [2_500, 5_000],
+  /** An eager student taps this soon after their phone allows it. */
+  beforeTapping: [0, 2_000],
   betweenCuts: [30_000, 50_000],
   beforeMending: [10_000, 15_000],
   betweenPulls: [20_000, 40_000],
@@ -114,13 +123,14 @@ export function startStudentRoutines(
   classSize: () => number,
   random: Random,
   timers: Timers,
-  { handVotes = false } = {},
+  { handVotes = false, habits = false } = {},
 ): Cancel {
   const seatRandom = random.fork(`seat ${seat}`);
   const routines = [sleeping(student, seatRandom.fork('sleep')), reloading(student, seatRandom.fork('reload'))];
   if (student.habit !== 'never answers')
     routines.push(
       ...(handVotes ? [] : [answering(student, seatRandom.fork('answers'))]),
+      ...(habits ? [tappingEagerly(student, classSize, seatRandom.fork('taps'))] : []),
       erasing(student, seatRandom.fork('erase')),
       playingClassLab(student, { seat, classSize, textsToWrite: shuffled(THINGS, random.fork('things').next) }),
     );
@@ -133,7 +143,7 @@ export function startStudentRoutines(
 
 /** Starts the routines in which one student at a time acts for the whole class. Returns a function that stops them. */
 export function startTakingTurns(students: () => readonly PhoneUser[], random: Random, timers: Timers): Cancel {
-  const cancels = [pullingPlugs, addingThings, cuttingLinks, writingSentences].map((routine, nth) =>
+  const cancels = [pullingPlugs, movingThings, cuttingLinks, writingSentences].map((routine, nth) =>
     runRoutine(routine(students, random.fork(`class ${nth}`)), timers),
   );
   return () => cancels.forEach((cancel) => cancel());
@@ -264,15 +274,33 @@ function* reloading(student: PhoneUser, random: Random): Routine {
   }
 }
 
-const canAddThing = ({ live }: StudentScreen) =>
-  live !== null && live.offers.length > 0 && live.neighbourIds.length > 0;
+const canMove = ({ live }: StudentScreen) => live !== null && live.neighbourIds.length > 0 && live.moves !== null;
 
-function* addingThings(students: () => readonly PhoneUser[], random: Random): Routine {
+/** In a calm class, one student after the other makes a move. */
+function* movingThings(students: () => readonly PhoneUser[], random: Random): Routine {
   for (;;) {
-    const { student, screen } = yield* until(() => pickStudent(students(), canAddThing, random));
-    student.addThing(oneOf(screen.live!.offers, random));
+    const { student } = yield* until(() => pickStudent(students(), canMove, random));
+    makeMove(student, random);
     yield randomPauseMs(PAUSES_MS.betweenThings, random);
   }
+}
+
+/** A real student taps whenever they can. A lecture's one thread can only merge as many moves as a class makes. */
+function* tappingEagerly(student: PhoneUser, classSize: () => number, random: Random): Routine {
+  for (;;) {
+    yield* until(() => student.screen()?.live?.moves);
+    const slowdown = Math.max(0, classSize() / MAX_CLASS_WHERE_ALL_WRITE - 1);
+    yield randomPauseMs(PAUSES_MS.beforeTapping, random) + 2 * random.next() * slowdown * MOVE_EVERY_MS;
+    makeMove(student, random);
+  }
+}
+
+/** In the second round, every other move is to the front. Every other of those is of the thing that the projector asks for. */
+function makeMove(student: PhoneUser, random: Random): void {
+  const moves = student.screen()?.live?.moves;
+  if (!moves) return;
+  if (!moves.mayMove || random.next() < 0.5) student.moveThing(moves.own);
+  else student.moveThing('front', random.next() < 0.5 ? SHARED_THINGS[0] : oneOf(SHARED_THINGS.slice(1), random));
 }
 
 /** Cuts one link between simulated students at a time, and mends it again. It's never a node's last one. */

@@ -2,6 +2,8 @@ import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
 import { mayPull } from '#src/room/plugs/pulled-plugs.ts';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
+import type { Intent } from '#src/protocols/list/moves.ts';
+import { trueTime } from '../../platform/time/true-time.ts';
 import type { StudentNode } from '../student/student-node.ts';
 import type { StudentScreen } from './behaviour.ts';
 import { sideOf } from '#src/lesson/lab-kit/class-play.ts';
@@ -26,14 +28,23 @@ export abstract class NodeUser {
     const { live } = this.node;
     const { roomState, mesh } = roomConnection;
     const hasText = choices.live?.shares === 'text';
+    const isPaused = choices.live?.paused === true;
     const [round, step] = [classLabOf(roomState.lesson)?.classRound, activity?.classStep];
     return {
       live:
-        choices.live && live
-          ? { offers: hasText ? [] : live.list.offers, neighbourIds: this.node.transport.neighbours() }
+        choices.live && live && !isPaused
+          ? {
+              get moves() {
+                const thing = hasText || live.list.nextMoveAt > trueTime() ? null : live.list.thing;
+                return (
+                  thing && { own: thing.isOn ? ('off' as const) : ('on' as const), mayMove: choices.live!.mayMove }
+                );
+              },
+              neighbourIds: this.node.transport.neighbours(),
+            }
           : null,
       question: activity?.openQuestion() ?? null,
-      textEdition: hasText ? (board?.edition ?? null) : null,
+      textEdition: hasText && !isPaused ? (board?.edition ?? null) : null,
       classStep:
         round && step && board?.edition === round.edition
           ? {
@@ -49,7 +60,7 @@ export abstract class NodeUser {
             }
           : null,
       // To pull a node's plug is to take it off the network for a while.
-      mayPullPlugs: mayPull(roomState),
+      mayPullPlugs: mayPull(roomState) && !isPaused,
       isAnyPlugOut: roomState.pulls.length > 0,
       // Each student reads the screen several times a second, so this costly field is a getter.
       get leader() {
@@ -77,8 +88,8 @@ export abstract class NodeUser {
     }
   }
 
-  addThing(name: string): void {
-    this.node.live?.list.tap(name);
+  moveThing(kind: Intent['kind'], shared?: string): void {
+    this.node.live?.list.tap(kind, shared);
   }
 
   setCut(id: NodeId, isCut: boolean): void {

@@ -25,7 +25,7 @@ const settingsSchema = v.pipe(
       ),
       /** Whether the students act by themselves, such as by answering questions. Otherwise they only play labs. */
       alive: flagSchema('alive'),
-      /** Whether some of them also behave badly, such as by coming late. It needs `alive`. */
+      /** Whether they tap all the time, and some also behave badly, such as by coming late. It needs `alive`. */
       habits: flagSchema('habits'),
       /** They stand in for a class whose phones can't join. That class votes by hand, so they cast no votes. */
       handVotes: flagSchema('handVotes'),

@@ -238,13 +238,16 @@ type LiveAsJson = ReturnType<typeof liveAsJson>;
 
 function liveAsJson(live: LiveClass | null) {
   if (live === null) return null;
-  const { seats, links, hopMs, lens, shares } = live;
+  const { seats, links, hopMs, lens, shares, mayMove, paused, why } = live;
   return {
     seats: rowsOf(seats.length).map((row) => row.map((seat) => seats[seat]!.id)),
     links: links.flatMap(({ ends, state }) => (state === 'open' ? [ends] : [])),
     hopMs,
     lens,
     shares,
+    mayMove,
+    paused,
+    why,
   };
 }
 

@@ -1,49 +1,85 @@
 import {
+  mdiAirplane,
   mdiAnchor,
   mdiBalloon,
   mdiBasketball,
+  mdiBed,
   mdiBell,
   mdiBicycle,
   mdiBookOpenVariant,
   mdiCactus,
   mdiCakeVariant,
   mdiCamera,
+  mdiCar,
   mdiCarrot,
   mdiCoffee,
   mdiContentCut,
+  mdiDice5,
+  mdiFeather,
   mdiFish,
+  mdiFlag,
   mdiFlowerTulip,
   mdiFoodApple,
   mdiFormatText,
+  mdiFruitCherries,
   mdiGift,
+  mdiGraveStone,
   mdiGuitarAcoustic,
   mdiHamburger,
   mdiHammer,
+  mdiHatFedora,
+  mdiIceCream,
   mdiKeyVariant,
+  mdiLadder,
   mdiLightbulb,
+  mdiMagnet,
+  mdiMoonWaningCrescent,
+  mdiMushroom,
   mdiPencil,
+  mdiPineTree,
   mdiPizza,
+  mdiPuzzle,
+  mdiRobot,
   mdiRocket,
   mdiSailBoat,
+  mdiShoeSneaker,
+  mdiSnowman,
   mdiSofa,
+  mdiStar,
   mdiTent,
+  mdiTractor,
+  mdiTrain,
+  mdiTrophy,
+  mdiTrumpet,
   mdiTshirtCrew,
   mdiUmbrella,
 } from '@mdi/js';
-import type { ListEngine, ReplicaSummary, ThingFate, ListThing } from '#src/protocols/board/shared-list.ts';
+import { counted } from '#src/lesson/lab-kit/wording.ts';
+import {
+  countOf,
+  type MarkedList,
+  type MarkedThing,
+  type ThingMark,
+  WRONG_MARKS,
+  type WrongMark,
+} from '#src/protocols/list/marks.ts';
+import { isSharedThing, type ThingName } from '#src/protocols/list/things.ts';
 import type { Tone } from '#src/room/slides/slide.ts';
-import type { Ink } from '../slides/layout/marks.ts';
-import { framed, type Piece, roundSign } from '../slides/layout/pieces.ts';
+import type { Ink, Mark, Paint } from '../slides/layout/marks.ts';
+import { framed, type Piece, roundSign, type Size } from '../slides/layout/pieces.ts';
 import { SIGN_SIZE } from '../slides/signs.ts';
 
 /** The marks and words that the projector and the phones share in the live class. A thing is a tile with its picture. */
 
-const THING_PATHS: { readonly [Name in ListThing['name']]: string } = {
+const THING_PATHS: { readonly [Name in TileLook['name']]: string } = {
   edit: mdiFormatText,
+  tombstone: mdiGraveStone,
+  blank: '',
   anchor: mdiAnchor,
   apple: mdiFoodApple,
   ball: mdiBasketball,
   balloon: mdiBalloon,
+  bed: mdiBed,
   bell: mdiBell,
   bike: mdiBicycle,
   boat: mdiSailBoat,
@@ -52,28 +88,54 @@ const THING_PATHS: { readonly [Name in ListThing['name']]: string } = {
   cactus: mdiCactus,
   cake: mdiCakeVariant,
   camera: mdiCamera,
+  car: mdiCar,
   carrot: mdiCarrot,
+  cherry: mdiFruitCherries,
+  die: mdiDice5,
+  feather: mdiFeather,
   fish: mdiFish,
+  flag: mdiFlag,
   flower: mdiFlowerTulip,
   gift: mdiGift,
   guitar: mdiGuitarAcoustic,
   hammer: mdiHammer,
+  hat: mdiHatFedora,
+  'ice cream': mdiIceCream,
   key: mdiKeyVariant,
+  ladder: mdiLadder,
   lamp: mdiLightbulb,
+  magnet: mdiMagnet,
+  moon: mdiMoonWaningCrescent,
   mug: mdiCoffee,
+  mushroom: mdiMushroom,
   pencil: mdiPencil,
   pizza: mdiPizza,
+  plane: mdiAirplane,
+  puzzle: mdiPuzzle,
+  robot: mdiRobot,
   rocket: mdiRocket,
   shirt: mdiTshirtCrew,
+  shoe: mdiShoeSneaker,
+  snowman: mdiSnowman,
   sofa: mdiSofa,
+  star: mdiStar,
   tent: mdiTent,
+  tractor: mdiTractor,
+  train: mdiTrain,
+  tree: mdiPineTree,
+  trophy: mdiTrophy,
+  trumpet: mdiTrumpet,
   umbrella: mdiUmbrella,
 };
 
 export interface TileLook {
-  readonly name: ListThing['name'];
+  readonly name: ThingName | 'edit' | 'tombstone' | 'blank';
   readonly tone?: Tone;
-  readonly fate?: ThingFate;
+  readonly mark?: ThingMark;
+  /** The tile of an edit that takes its thing off has a minus. */
+  readonly kind?: string;
+  /** A student's own thing has a ring. */
+  readonly isOwn?: boolean;
 }
 
 /** The icons are in no slide, so only the live class downloads them. */
@@ -91,36 +153,73 @@ const iconPiece = (d: string, ink: Ink, size: number): Piece => ({
   ],
 });
 
-/** A thing that an engine lacks is hollow. If it's lost, it has a cross at its corner, which leaves the picture readable. */
-export function tilePiece({ name, tone, fate = 'kept' }: TileLook, size: number): Piece {
-  const ink = ({ kept: 'paper', lost: 'bad', 'not given': 'muted' } as const)[fate];
-  const paint =
-    fate === 'kept'
-      ? ({ fill: tone ?? 'muted', stroke: 'paper', strokeWidth: 1 } as const)
-      : ({ fill: 'paper', stroke: ink, isDashed: fate === 'not given' } as const);
-  const tile = framed(iconPiece(THING_PATHS[name], ink, 0.76 * size), { width: size, height: size }, size / 5, paint);
-  if (fate !== 'lost') return tile;
-  const cross = roundSign('no', 'paper', { fill: 'bad' }, 0.42 * size);
-  return { ...tile, at: ({ x, y }) => [...tile.at({ x, y }), ...cross.at({ x: x + 0.36 * size, y: y - 0.36 * size })] };
+/** A thing that should be there and isn't is hollow. One that shouldn't be there, and is, is solid red. */
+function paintOf({ name, tone, mark = 'right' }: TileLook): Paint & { readonly ink: Ink } {
+  if (name === 'tombstone') return { fill: 'panel', stroke: 'faint', ink: 'muted' };
+  if (mark === 'missing') return { fill: 'paper', stroke: 'bad', ink: 'bad' };
+  if (mark === 'not given') return { fill: 'paper', stroke: 'muted', isDashed: true, ink: 'muted' };
+  const usual = isSharedThing(name) ? 'text' : 'muted';
+  return { fill: mark === 'right' ? (tone ?? usual) : 'bad', stroke: 'paper', strokeWidth: 1, ink: 'paper' };
+}
+
+export function tilePiece(look: TileLook, size: number): Piece {
+  const { ink, ...paint } = paintOf(look);
+  const icon = iconPiece(THING_PATHS[look.name], ink, 0.76 * size);
+  const tile = framed(icon, { width: size, height: size }, size / 5, paint);
+  if (look.isOwn) {
+    const ring = framed(tile, { width: size + 4, height: size + 4 }, size / 4, { stroke: 'blue', strokeWidth: 4 });
+    return { ...tile, at: ring.at };
+  }
+  if (look.kind !== 'off') return tile;
+  const minus = roundSign('refused', 'paper', { fill: 'text' }, 0.42 * size);
+  return { ...tile, at: ({ x, y }) => [...tile.at({ x, y }), ...minus.at({ x: x + 0.36 * size, y: y - 0.36 * size })] };
+}
+
+/** How far apart tiles stand if this many are to fit into a box, in rows, as large as they can be. */
+export function tileStepFor(count: number, { width, height }: Size, maxStep: number): number {
+  let best = 0;
+  for (let rows = 1; height / rows > best; rows++)
+    best = Math.max(best, Math.min(height / rows, width / Math.ceil(count / rows), maxStep));
+  return best;
+}
+
+/** The things that an engine lacks come after its list, and a gap. */
+export function tilesOf(list: MarkedList | null): (MarkedThing | null)[] {
+  const { present = [], absent = [] } = list ?? {};
+  return absent.length === 0 ? [...present] : [...present, null, ...absent];
+}
+
+/** Tiles in rows, from a box's top left corner. Null leaves a gap. */
+export function tileRows(
+  looks: readonly (TileLook | null)[],
+  left: number,
+  top: number,
+  width: number,
+  step: number,
+): Mark[] {
+  const perRow = Math.max(1, Math.floor(width / step + 0.001));
+  return looks.flatMap((look, index) =>
+    look === null
+      ? []
+      : tilePiece(look, 0.88 * step).at({
+          x: left + ((index % perRow) + 0.5) * step,
+          y: top + (Math.floor(index / perRow) + 0.5) * step,
+        }),
+  );
 }
 
 /** Marks a link that a student has cut. The teacher's cuts are bricks. */
 export const scissorsPiece = (size: number): Piece => iconPiece(mdiContentCut, 'bad', size);
 
-export const LIST_ENGINE_WORDS: { readonly [Engine in ListEngine]: { readonly name: string; readonly kind: string } } =
-  {
-    lww: { name: 'Last write wins', kind: 'the list is one value' },
-    yjs: { name: 'Yjs', kind: 'a CRDT library' },
-    automerge: { name: 'Automerge', kind: 'a CRDT library' },
-  };
+/** Such as ‘9 missing’ and ‘2 back’. None if the list is as the class has meant it. */
+export const faultsOf = (list: MarkedList): { readonly mark: WrongMark; readonly text: string }[] =>
+  WRONG_MARKS.flatMap((mark) => {
+    const count = countOf(list, mark);
+    return count === 0 ? [] : { mark, text: mark === 'duplicate' ? counted(count, mark) : `${count} ${mark}` };
+  });
 
-/** Such as ‘3 lost’ or ‘all 12’. */
-export function verdictOf({ counts }: ReplicaSummary): {
-  readonly text: string;
-  readonly ink: 'good' | 'bad' | 'muted';
-} {
-  if (counts.lost > 0) return { text: `${counts.lost} lost`, ink: 'bad' };
-  if (counts['not given'] > 0) return { text: `${counts['not given']} not given`, ink: 'muted' };
-  if (counts.kept === 0) return { text: 'empty', ink: 'muted' };
-  return { text: counts.kept > 2 ? `all ${counts.kept}` : `${counts.kept} kept`, ink: 'good' };
-}
+export const NO_FAULTS_TEXT = 'all right';
+
+/** A list for a screen reader. */
+export const describeList = ({ present, absent }: MarkedList): string =>
+  [...present, ...absent].map(({ name, mark }) => (mark === 'right' ? name : `${name} (${mark})`)).join(', ');

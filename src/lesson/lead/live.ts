@@ -1,19 +1,30 @@
 import * as v from 'valibot';
 import type { NodeId } from '../../node/vocabulary.ts';
 import { MAX_ROOM_CAPACITY } from '../../node/room-size.ts';
+import { OWN_THING_NAMES, ownThingName } from '../../protocols/list/things.ts';
 import { isSameJson } from '../../room/audience.ts';
 import { separates } from '../../room/faults.ts';
 import type { LessonChange } from '../../room/lesson.ts';
 import { liveSettingsSchema } from '../../room/live/live-class-schema.ts';
 import { DEFAULT_HOP_MS, type Lens, type LiveClass, type GridSeat, type Wire } from '../../room/live/live-class.ts';
-import { cutsWithNewSeat, endSeatsOf, hasWire, isDown, linksOf, middleWall, wiresOf } from '../../room/live/seating.ts';
+import {
+  cutsWithNewSeat,
+  endSeatsOf,
+  hasWire,
+  isDown,
+  linksOf,
+  middleWall,
+  placeOf,
+  rowsOf,
+  wiresOf,
+} from '../../room/live/seating.ts';
 import { electionNow, newElection } from './live-election.ts';
 import { availabilityOf, canPhonesRunAutomerge, isAttending, isOverdue, MAX_ARRIVING_MS } from './presence.ts';
 import type { LiveChange } from './press.ts';
 import { failure, type LeadState, type Transition, transition, wipingBoard, write } from './state.ts';
 
 /**
- * What the lead does in the live class: it deals the seats, makes the teacher's faults, and keeps the links up to date.
+ * What the lead does in the live class: it deals the seats and the things, makes the teacher's faults, and keeps the links up to date.
  * Only the teacher's page can do that, because a node can't tell a sleeping neighbour from an unplugged one.
  */
 
@@ -25,10 +36,14 @@ export function newLiveClass(state: LeadState, id: number, lens: Lens): LiveClas
     id,
     shares: 'list',
     lens,
+    mayMove: false,
+    paused: false,
+    why: null,
     hasHealed: false,
     hopMs: DEFAULT_HOP_MS,
     phonesRunAutomerge: true,
     seats: [],
+    nextThing: 0,
     ...NO_FAULTS,
     // Opening it heals the network.
     heals: state.room.heals + 1,
@@ -60,8 +75,11 @@ export function changeLiveClass(state: LeadState, before: LiveClass, change: Liv
       const { success, output, issues } = v.safeParse(v.partial(liveSettingsSchema), change.settings);
       if (!success) return failure(state, `bad-rule: ${issues[0].message} Nothing was changed.`);
       const { lens = live.lens, hopMs = live.hopMs, shares = live.shares } = output;
-      const hasHealed = live.hasHealed && lens === live.lens;
-      return writeLive({ ...live, lens, hopMs, shares, hasHealed }, output.shares && wipingBoard(state));
+      const { mayMove = live.mayMove, paused = live.paused } = output;
+      const isSameScene = lens === live.lens && mayMove === live.mayMove;
+      const { why = isSameScene && !output.shares ? live.why : null } = output;
+      const changed = { ...live, lens, hopMs, shares, mayMove, paused, why, hasHealed: live.hasHealed && isSameScene };
+      return writeLive(changed, output.shares && wipingBoard(state));
     }
     case 'wires': {
       const { fault, wires, isOn } = change;
@@ -73,10 +91,15 @@ export function changeLiveClass(state: LeadState, before: LiveClass, change: Liv
       return writeLive({ ...live, unplugged: live.seats.map(({ id }) => id).filter(isOut) });
     }
     case 'split':
-      return writeLive({ ...live, cuts: middleWall(live.seats.length) });
+      return writeLive({
+        ...live,
+        cuts: middleWall(live.seats.length),
+        why: null,
+        paused: change.paused ?? live.paused,
+      });
     case 'heal': {
       const heals = state.room.heals + 1;
-      return writeLive(healed(live, heals), { heals });
+      return writeLive({ ...healed(live, heals), paused: change.paused ?? live.paused }, { heals });
     }
     case 'new election':
       return writeLive({ ...live, election: newElection(state, live, live.election) });
@@ -112,10 +135,10 @@ function seatNow({ attendance, now }: LeadState, seat: GridSeat, heals: number):
     case 'ready':
     case 'stopped':
     case 'unplugged':
-      return { id, state: 'awake', isDown };
+      return { ...seat, state: 'awake', isDown };
     case 'hidden':
     case 'suspended':
-      return { id, state: 'asleep', isDown };
+      return { ...seat, state: 'asleep', isDown };
     case 'arriving':
       // After a reload of the teacher's page, the whole class looks like this for a moment.
       return isOverdue(attendance, id, now) ? { ...seat, state: 'absent' } : seat;
@@ -152,13 +175,42 @@ function withoutVacantEnd(state: LeadState, live: LiveClass): LiveClass {
 
 function withNewcomers(state: LeadState, live: LiveClass): LiveClass {
   const seats = [...live.seats];
-  let { cuts } = live;
+  let { cuts, nextThing } = live;
   for (const { id, availability } of state.attendance.nodes) {
     if (availability === 'gone' || seats.some((seat) => seat.id === id)) continue;
     const vacant = seats.findIndex((_, seat) => isVacant(state, { ...live, seats }, seat));
     if (vacant === -1 && seats.length === MAX_ROOM_CAPACITY) break;
     if (vacant === -1) cuts = cutsWithNewSeat(cuts, seats.length);
-    seats[vacant === -1 ? seats.length : vacant] = { id, state: 'absent', isDown: false };
+    const thing = freeThingFrom(nextThing, seats);
+    seats[vacant === -1 ? seats.length : vacant] = { id, thing, state: 'absent', isDown: false };
+    nextThing = thing + 1;
   }
-  return { ...live, seats, cuts };
+  // A node that changed seats during a fault would carry its edits across it.
+  const mayChangeSeats = !isBroken(live) && seats.length > live.seats.length;
+  return { ...live, seats: mayChangeSeats ? withPeopleInTheMiddle(state, seats, live) : seats, cuts, nextThing };
+}
+
+/** The next thing that nobody in a seat has. In a hall, all are taken, and they repeat. */
+function freeThingFrom(first: number, seats: readonly GridSeat[]): number {
+  const taken = new Set(seats.map(({ thing }) => ownThingName(thing)));
+  const offset = OWN_THING_NAMES.findIndex((_, each) => !taken.has(ownThingName(first + each)));
+  return first + Math.max(0, offset);
+}
+
+/** A person who gets a new seat at the edge changes places with the simulated student who is nearest to the middle. */
+function withPeopleInTheMiddle({ attendance }: LeadState, before: readonly GridSeat[], live: LiveClass): GridSeat[] {
+  const seats = [...before];
+  const simulatedIds = new Set(attendance.nodes.flatMap(({ id, isSimulated }) => (isSimulated ? id : [])));
+  const rows = rowsOf(seats.length);
+  const offCentre = (seat: number) => {
+    const { column, row } = placeOf(seat);
+    return Math.abs(column - (rows[0]!.length - 1) / 2) + Math.abs(row - (rows.length - 1) / 2);
+  };
+  const fromMiddle = [...seats.keys()].sort((a, b) => offCentre(a) - offCentre(b));
+  for (let seat = live.seats.length; seat < seats.length; seat++) {
+    const other = fromMiddle.find((each) => simulatedIds.has(seats[each]!.id));
+    if (other === undefined || simulatedIds.has(seats[seat]!.id) || offCentre(other) >= offCentre(seat)) continue;
+    [seats[seat], seats[other]] = [seats[other]!, seats[seat]!];
+  }
+  return seats;
 }

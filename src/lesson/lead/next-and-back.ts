@@ -3,7 +3,14 @@ import { type Item, planOf, titleOf, CLASS_LABS, hasRounds } from '../plan/plan.
 import { type TeamLabActivity, lastSlideOf, isVoted, type VotedActivity } from '../../room/activity/activity.ts';
 import { isSameJson } from '../../room/audience.ts';
 import { votedOf } from '../../room/lesson.ts';
-import { LENS_TITLES, LENSES, type LiveClass } from '../../room/live/live-class.ts';
+import {
+  enginesOf,
+  LENS_TITLES,
+  LENSES,
+  LIST_ENGINE_NAMES,
+  LIST_ENGINES,
+  type LiveClass,
+} from '../../room/live/live-class.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { hasClassEnded, isAwaitingClass } from './class.ts';
 import { runCommand } from './commands.ts';
@@ -37,6 +44,7 @@ import { runningClassLabOf } from './class-play.ts';
  *     a question    close the vote and show it ─► show the solution
  *     a class lab   the same, but each step of its round takes a press, and so does healing its wall
  *     the live class   under each lens: split the class ─► heal it ─► the next lens. None of that if students have the floor
+ *     its list         under ‘Merge’, twice: split ─► heal ─► ‘Why?’ for each engine. The second round has moves to the front
  *     an example    merge its edits
  *     a puzzle      has no steps
  *
@@ -122,10 +130,17 @@ function nextInLiveClass(live: LiveClass): LessonButton | null {
   const changing = (kind: ButtonKind, label: string, change: LiveChange) =>
     button(kind, label, { do: 'change live class', change });
   if (live.studentsUntil !== undefined) return null;
-  if (isBroken(live)) return changing('heal', 'Heal', { do: 'heal' });
-  if (!live.hasHealed && live.seats.length > 1) return changing('split', 'Split the class', { do: 'split' });
+  if (isBroken(live)) return changing('heal', 'Heal', { do: 'heal', paused: true });
+  if (!live.hasHealed && live.seats.length > 1)
+    return changing('split', 'Split the class', { do: 'split', paused: false });
+  if (live.lens === 'merge' && live.shares === 'list') {
+    const engines = enginesOf(live);
+    const why = engines[live.why === null ? 0 : LIST_ENGINES.indexOf(live.why) + 1];
+    if (why) return changing('why', `Why? ${LIST_ENGINE_NAMES[why]}`, { do: 'set', settings: { why } });
+    if (!live.mayMove) return changing('round', 'Round 2', { do: 'set', settings: { mayMove: true, paused: false } });
+  }
   const lens = LENSES[LENSES.indexOf(live.lens) + 1];
-  return lens ? changing('lens', LENS_TITLES[lens], { do: 'set', settings: { lens } }) : null;
+  return lens ? changing('lens', LENS_TITLES[lens], { do: 'set', settings: { lens, paused: false } }) : null;
 }
 
 function nextAfterVote(state: LeadState, activity: VotedActivity): LessonButton | null {
@@ -323,7 +338,9 @@ function positionOf(state: LeadState): string {
       ]
     : [
         activity?.kind === 'exercise' && activity.exercise.kind,
-        ...(activity?.kind === 'live' ? [activity.lens, isBroken(activity), activity.hasHealed] : []),
+        ...(activity?.kind === 'live'
+          ? [activity.lens, isBroken(activity), activity.hasHealed, activity.mayMove, activity.why]
+          : []),
       ];
   return [classNumber, planIndex, activity?.id, ...within, back, hasClassEnded(state)].join(' ');
 }

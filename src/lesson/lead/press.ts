@@ -9,8 +9,9 @@ export type LiveChange =
   | { readonly do: 'set'; readonly settings: LiveSettings }
   | { readonly do: 'wires'; readonly fault: 'cuts' | 'slow'; readonly wires: readonly Wire[]; readonly isOn: boolean }
   | { readonly do: 'plug'; readonly id: NodeId; readonly isIn: boolean }
-  /** `split` builds a wall down the middle, and `heal` also undoes what students have broken. */
-  | { readonly do: 'split' | 'heal' | 'new election' };
+  /** `split` builds a wall down the middle, and `heal` also undoes what students have broken. Either may stop or free the hands. */
+  | { readonly do: 'split' | 'heal'; readonly paused?: boolean }
+  | { readonly do: 'new election' };
 
 /** Something that the teacher picks from a list or types, so it isn't among the buttons on offer. */
 export type PickedCommand =
@@ -76,6 +77,8 @@ export type ButtonKind =
   | 'merge'
   | 'split'
   | 'heal'
+  | 'why'
+  | 'round'
   | 'lens'
   | 'step'
   | 'close'

@@ -138,7 +138,9 @@ export class BoardWatch implements BoardReports {
 
   /** In lists of their own: the observer's go on growing while the engines work. */
   countedIn(round: ClassRound): ClassSeen {
-    this.#boardOf(round).log.dropForked();
+    const { log } = this.#boardOf(round);
+    log.dropForked();
+    while (log.catchUp());
     const seen = classSeenIn(this.#page.traceIndex(), round, this.#page.nodes());
     return withEditsWhere(seen, (edit) => seen.isCounted(edit));
   }

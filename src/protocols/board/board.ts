@@ -23,6 +23,9 @@ import { decodeEdit, encodeEdit, hybridFieldOf, type WireEdit } from './messages
 import { BoardStorage } from './storage.ts';
 import { BoardTelemetry } from './telemetry.ts';
 
+/** The stored edits that a board gives its log and its engines before the page's other tasks get their turn. */
+const EDITS_PER_STEP = 500;
+
 /**
  * The shared board: a document of fields, such as texts and counters, that every node replicates and edits. It gives each
  * edit to every merge engine (a way of merging, such as last write wins or a CRDT), and gossip carries it to the other
@@ -53,6 +56,8 @@ export class Board implements Protocol<WireMessage> {
   /** The highest edition that `advanceToEdition` was given. */
   #wantedEdition = 0;
   #hasStarted = false;
+  /** Set while the disk is being read. */
+  #cancelLoading: Cancel | null = null;
   readonly #listeners = new Set<() => void>();
 
   constructor(host: Host<WireMessage>, factories: readonly EngineFactory[]) {
@@ -69,7 +74,12 @@ export class Board implements Protocol<WireMessage> {
   start(): void {
     this.#hasStarted = true;
     if (this.#wantedEdition > this.edition) this.storage.wipe(this.#wantedEdition);
-    this.#load();
+    this.#runInSteps(this.#load());
+  }
+
+  /** A long board is read from the disk in steps. Until that's done, it neither talks nor takes edits. */
+  get isLoading(): boolean {
+    return this.#cancelLoading !== null;
   }
 
   stop(): void {
@@ -104,9 +114,14 @@ export class Board implements Protocol<WireMessage> {
     this.#notifyChanged();
   }
 
-  /** Makes an edit at this node. Throws an `EditRefused` if that's impossible, and then nothing has changed. */
-  edit(input: unknown, onDurable: (id: EditId) => void = () => {}) {
+  /**
+   * Makes an edit at this node. Throws an `EditRefused` if that's impossible, and then nothing has changed.
+   *
+   * @param apply for the live class's list, whose engines follow the log by themselves
+   */
+  edit(input: unknown, onDurable: (id: EditId) => void = () => {}, apply = (edit: Edit) => this.#applyOwnEdit(edit)) {
     const action = checkedAction(input);
+    if (this.isLoading) throw new EditRefused('This node is still reading its disk. Try again in a moment.');
     if (this.#gossip.forks.hasForked(this.self))
       throw new EditRefused('Two different edits of this node have the same number. Reload the page to write again.');
     this.#capacity.assertWritable(this.self, action);
@@ -120,7 +135,7 @@ export class Board implements Protocol<WireMessage> {
       causes: this.#log.causesOfNext(this.self),
       wallClockMs: edit.wallClockMs,
       action,
-      effects: this.#applyOwnEdit(edit),
+      effects: apply(edit),
       ...this.#nameFieldIfChanged(),
       ...hybridFieldOf(this.#hybridClock.tick(), edit.wallClockMs),
     };
@@ -138,11 +153,11 @@ export class Board implements Protocol<WireMessage> {
   }
 
   receive(from: NodeId, message: WireMessage): void {
-    this.#gossip.receive(from, message);
+    if (!this.isLoading) this.#gossip.receive(from, message);
   }
 
   neighbourUp(id: NodeId): void {
-    this.#gossip.neighbourUp(id);
+    if (!this.isLoading) this.#gossip.neighbourUp(id);
   }
 
   neighbourDown(id: NodeId): void {
@@ -150,7 +165,7 @@ export class Board implements Protocol<WireMessage> {
   }
 
   resumed(): void {
-    this.#gossip.catchUp();
+    if (!this.isLoading) this.#gossip.catchUp();
   }
 
   /** It's replaced whenever the board loses edits: by a new edition, or by a fork. */
@@ -261,20 +276,39 @@ export class Board implements Protocol<WireMessage> {
   }
 
   /** Gives everything on the disk to a new stack, and to an empty log and engines. It was verified before it was stored. */
-  #load(): void {
-    const { batches, unsigned, forks } = this.storage.load();
+  *#load(): Generator<void, void> {
+    const { batches, unsigned, forks } = yield* this.storage.load();
     const gossip = (this.#gossip = new GossipStack(this.#host, this.#application, this.edition, forks, this.#gossip));
+    for (let next = 0; next < batches.length;) {
+      if (next > 0) yield;
+      this.#inTransaction(() => {
+        for (let editCount = 0; next < batches.length && editCount < EDITS_PER_STEP; next++) {
+          const { wire, edits } = batches[next]!;
+          if (gossip.restore(wire, edits)) for (const edit of edits) this.#apply(edit);
+          editCount += edits.length;
+        }
+      });
+    }
     const ownEdits = unsigned.filter(({ edit }) => edit.node === this.self.node && !gossip.forks.hasForked(edit));
-    this.#inTransaction(() => {
-      for (const { wire, edits } of batches)
-        if (gossip.restore(wire, edits)) for (const edit of edits) this.#apply(edit);
-      for (const { edit } of ownEdits) this.#apply(edit);
-    });
+    this.#inTransaction(() => ownEdits.forEach(({ edit }) => this.#apply(edit)));
     gossip.start();
     for (const { edit, bytes } of ownEdits) gossip.publish(edit, bytes);
     // They're an earlier incarnation's, so they mustn't share a batch with this one's.
     gossip.flush();
     this.#capacity.measureContent();
+  }
+
+  /** A short board is there after the first step, which is taken at once. */
+  #runInSteps(loading: Generator<void, void>): void {
+    this.#cancelLoading?.();
+    this.#cancelLoading = null;
+    if (loading.next().done) return;
+    this.#cancelLoading = this.#host.after(0, () => {
+      this.#runInSteps(loading);
+      if (this.isLoading) return;
+      for (const id of this.#host.neighbours()) this.neighbourUp(id);
+      this.#notifyChanged();
+    });
   }
 
   #reload(): void {
@@ -283,8 +317,8 @@ export class Board implements Protocol<WireMessage> {
     this.#engines = this.#factories.map((factory) => this.#newEngine(factory));
     this.#log = new EditLog();
     this.telemetry.startAfresh();
-    this.#load();
-    this.#gossip.catchUp();
+    this.#runInSteps(this.#load());
+    this.resumed();
     this.#notifyChanged();
   }
 

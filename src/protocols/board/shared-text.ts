@@ -1,5 +1,4 @@
-import { type Edit, editIdOf, fieldId, fieldIdOf } from '../merge/edit.ts';
-import type { ListThing } from './shared-list.ts';
+import { type Edit, fieldId, fieldIdOf } from '../merge/edit.ts';
 
 /** The text that the live class can keep on the board instead of its list. Students see and edit Yjs's version of it. */
 
@@ -7,7 +6,3 @@ export const TEXT_KEY = 'note';
 export const TEXT_FIELD_ID = fieldId({ kind: 'text', key: TEXT_KEY });
 
 export const isTextEdit = ({ action }: Edit): boolean => fieldIdOf(action) === TEXT_FIELD_ID;
-
-/** Null for an edit of another field, which only a student's console makes. */
-export const textEditOf = (edit: Edit): ListThing | null =>
-  isTextEdit(edit) ? { id: editIdOf(edit), name: 'edit', by: edit.author.node } : null;

@@ -26,6 +26,9 @@ const STORE_WITHIN_MS: Milliseconds = 250;
  */
 const MAX_BLOCK_BYTES = 8 * 1024;
 
+/** About 500 edits, which take some 40 ms to read. */
+const BLOCKS_PER_STEP = 32;
+
 const BLOCK_KEY_PREFIX = 'batches ';
 const EDITION_KEY = 'edition';
 
@@ -77,19 +80,25 @@ export class BoardStorage {
     disk.put(EDITION_KEY, edition);
   }
 
-  /** Call it before anything is stored. */
-  load(): StoredBoard {
+  /** Run it to its end before anything is stored. It yields after every few blocks. */
+  *load(): Generator<void, StoredBoard> {
     this.flush();
     const { disk } = this.#host;
     const keys = disk.keys().filter((key) => key.startsWith(BLOCK_KEY_PREFIX));
     this.#blockNumber = Math.max(0, ...keys.map((key) => Number(key.slice(BLOCK_KEY_PREFIX.length)))) + 1;
     this.#openBlock = '';
     this.#openBlockBytes = 0;
-    const items = keys
-      .flatMap((key) => String(disk.get(key)).split(' '))
-      .flatMap((text) => decodeByteList(fromBase64(text) ?? new Uint8Array()) ?? []);
-    this.#totalBytes = items.reduce((sum, { length }) => sum + length, 0);
-    return boardOf(items);
+    this.#totalBytes = 0;
+    const reader = new ItemReader();
+    for (const [index, key] of keys.entries()) {
+      if (index > 0 && index % BLOCKS_PER_STEP === 0) yield;
+      for (const text of String(disk.get(key)).split(' '))
+        for (const item of decodeByteList(fromBase64(text) ?? new Uint8Array()) ?? []) {
+          this.#totalBytes += item.length;
+          reader.add(item);
+        }
+    }
+    return reader.board;
   }
 
   storeOwnEdit(bytes: Uint8Array): void {
@@ -143,25 +152,31 @@ export class BoardStorage {
   }
 }
 
-function boardOf(items: readonly Uint8Array[]): StoredBoard {
-  const batches: StoredBoard['batches'][number][] = [];
-  const forks: Fork[] = [];
-  const unclosed = new Map<ReplicaKey, StoredEdit[]>();
-  for (const bytes of items) {
+/** Makes a board of the disk's items, in the order in which they were stored. */
+class ItemReader {
+  readonly #batches: StoredBoard['batches'][number][] = [];
+  readonly #forks: Fork[] = [];
+  readonly #unclosed = new Map<ReplicaKey, StoredEdit[]>();
+
+  get board(): StoredBoard {
+    return { batches: this.#batches, unsigned: [...this.#unclosed.values()].flat(), forks: this.#forks };
+  }
+
+  add(bytes: Uint8Array): void {
     const edit = decodeEdit(bytes);
     if (edit !== null) {
-      const ofAuthor = unclosed.get(replicaKeyOf(edit)) ?? [];
-      unclosed.set(replicaKeyOf(edit), ofAuthor);
+      const ofAuthor = this.#unclosed.get(replicaKeyOf(edit)) ?? [];
+      this.#unclosed.set(replicaKeyOf(edit), ofAuthor);
       ofAuthor.push({ edit, bytes });
-      continue;
+      return;
     }
     const item = decodeHeadOrFork(bytes);
-    if (Array.isArray(item)) forks.push(item);
+    if (Array.isArray(item)) this.#forks.push(item);
     else if (item !== null) {
-      const closed = unclosed.get(replicaKeyOf(item))?.splice(0, item.last - item.first + 1) ?? [];
+      const closed = this.#unclosed.get(replicaKeyOf(item))?.splice(0, item.last - item.first + 1) ?? [];
       const wire = { ...item, edits: closed.map((each) => each.bytes) };
-      if (closed.at(-1)?.edit.number === item.last) batches.push({ wire, edits: closed.map((each) => each.edit) });
+      if (closed.at(-1)?.edit.number === item.last)
+        this.#batches.push({ wire, edits: closed.map((each) => each.edit) });
     }
   }
-  return { batches, unsigned: [...unclosed.values()].flat(), forks };
 }

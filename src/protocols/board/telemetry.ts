@@ -11,6 +11,7 @@ import { decodeObserverSync, type ObserverSync, type WireEdit } from './messages
 
 interface ObservedBoard {
   readonly edition: number;
+  readonly isLoading: boolean;
   readonly seen: VersionVector;
   readonly gossip: GossipStack<WireEdit>;
 }
@@ -19,8 +20,6 @@ interface ObservedBoard {
 export class BoardTelemetry {
   /** Whether the trace says from whom each new batch came. A class that types has too many for that. */
   recordsArrivals = false;
-  /** Null unless `recordsArrivals` is set. */
-  latestArrival: Arrival | null = null;
   readonly #host: Pick<Host<never>, 'record' | 'disk'>;
   readonly #board: ObservedBoard;
   /** What the last `has` annotation has left an observer with. Null if the next one must be whole. */
@@ -34,8 +33,8 @@ export class BoardTelemetry {
   recordArrival({ batch, from, isRepair }: GossipArrival<SignedBatch>): void {
     if (!this.recordsArrivals) return;
     const { node, incarnation, first, last } = batch.wire;
-    this.latestArrival = { edition: this.#board.edition, node, incarnation, first, last, from, isRepair };
-    this.#host.record(ARRIVAL_KIND, { ...this.latestArrival });
+    const arrival: Arrival = { edition: this.#board.edition, node, incarnation, first, last, from, isRepair };
+    this.#host.record(ARRIVAL_KIND, { ...arrival });
   }
 
   /** Call it when the board has lost edits, which a list of changes can't say. */
@@ -67,9 +66,10 @@ export class BoardTelemetry {
   answerObserver(observer: NodeId, frame: Uint8Array, reply: (frame: Uint8Array) => void): void {
     const question = decodeObserverSync(frame);
     if (question?.edition !== this.#board.edition) return;
-    this.#board.gossip.receiveEvidence(observer, question.heads);
+    if (!this.#board.isLoading) this.#board.gossip.receiveEvidence(observer, question.heads);
     // A new fork has given the board another stack.
-    const { edition, gossip } = this.#board;
+    const { edition, gossip, isLoading } = this.#board;
+    if (isLoading) return;
     const [batches = []] = splitIntoMessages(gossip.missingFrom(question).slice(0, MAX_MESSAGE_ITEMS), bytesOf);
     const answer: ObserverSync = { edition, ...gossip.digest(), heads: gossip.forks.evidenceFor(question), batches };
     this.#host.disk.whenDurable(() => reply(encodeBody(answer)));

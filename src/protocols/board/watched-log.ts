@@ -18,6 +18,9 @@ interface Usage {
   readonly fields: Set<string>;
 }
 
+/** To drop edits, the log takes all others again: this many before the page gets to draw. */
+const EDITS_PER_STEP = 500;
+
 /** For what has been verified before: by this log, or by the page that made a recording. */
 export const ALREADY_VERIFIED: IsSigned = () => true;
 
@@ -31,6 +34,8 @@ export class WatchedLog {
   #chains = new HashChains();
   /** In causal order. */
   #batches: WireBatch[] = [];
+  /** The batches that it has yet to take again, after it has dropped some. The next comes last. */
+  #backlog: WireBatch[] = [];
   forks = new Forks(this.#chains, []);
   edits = new EditLog();
   /**
@@ -55,7 +60,7 @@ export class WatchedLog {
 
   /** All that the log has. Given to `add`, it makes the same log again. */
   get content(): LogPart {
-    return { heads: this.forks.all.flat(), batches: [...this.#batches] };
+    return { heads: this.forks.all.flat(), batches: [...this.#batches, ...this.#backlog.toReversed()] };
   }
 
   /**
@@ -73,6 +78,7 @@ export class WatchedLog {
    * @param sender null for a recording
    */
   add({ heads, batches }: LogPart, sender: NodeId | null, isSigned: IsSigned): { news: LogPart; isValid: boolean } {
+    this.catchUp();
     const { newForks, forged } = this.forks.receiveEvidence(heads, isSigned);
     // An honest node may have brought the proof, so the slow part is left to `dropForked`.
     if (newForks.length > 0) this.shownEdits = this.shownEdits.filter(({ author }) => !this.forks.hasForked(author));
@@ -100,6 +106,17 @@ export class WatchedLog {
   /** Makes this the very log of a node, which has none of the edits of authors that have forked. */
   dropForked(): void {
     if (this.forks.all.some(([head]) => this.edits.seen.has(replicaKeyOf(head)))) this.#rebuildFrom(this.#batches);
+  }
+
+  /** Takes a step if a long log isn't whole again yet after it has dropped edits. Returns whether it has. */
+  catchUp(): boolean {
+    const wasBehind = this.#backlog.length > 0;
+    for (let editCount = 0; this.#backlog.length > 0 && editCount < EDITS_PER_STEP;) {
+      const batch = this.#backlog.pop()!;
+      this.#append(batch, ALREADY_VERIFIED);
+      editCount += batch.edits.length;
+    }
+    return wasBehind;
   }
 
   /** Drops the edits that only this author has shown, and that nobody has built on. */
@@ -151,6 +168,7 @@ export class WatchedLog {
 
   /** The new log refuses the batches of authors that have forked. */
   #rebuildFrom(batches: readonly WireBatch[]): void {
+    this.#backlog = [...this.#backlog, ...batches.toReversed()];
     this.#chains = new HashChains();
     this.#batches = [];
     this.forks = new Forks(this.#chains, this.forks.all);
@@ -160,6 +178,6 @@ export class WatchedLog {
     this.#usageByNode.clear();
     this.#bytes = 0;
     this.vectorEntryCount = 0;
-    for (const batch of batches) this.#append(batch, ALREADY_VERIFIED);
+    this.catchUp();
   }
 }

@@ -1,4 +1,4 @@
-import type { LiveClass } from '../live/live-class.ts';
+import type { GridSeat, LiveClass } from '../live/live-class.ts';
 import type {
   ExerciseActivity,
   TeamLabActivity,
@@ -47,8 +47,21 @@ export type StudentResult = Pick<
 
 export type StudentLive = Pick<
   LiveClass,
-  'kind' | 'id' | 'shares' | 'studentsUntil' | 'hopMs' | 'phonesRunAutomerge' | 'unplugged' | 'election' | 'links'
->;
+  | 'kind'
+  | 'id'
+  | 'shares'
+  | 'mayMove'
+  | 'paused'
+  | 'studentsUntil'
+  | 'hopMs'
+  | 'phonesRunAutomerge'
+  | 'unplugged'
+  | 'election'
+  | 'links'
+> & {
+  /** Only this student's own. */
+  readonly seats: readonly Pick<GridSeat, 'id' | 'thing'>[];
+};
 
 /** Of the lesson, students only get what is open now. */
 export interface StudentLesson {

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { arrayUpTo, integerBetween } from '../../node/wire/bounds.ts';
 import { MAX_ROOM_CAPACITY } from '../../node/room-size.ts';
 import { nodeIdSchema } from '../../node/wire/signaling-messages.ts';
-import { LENSES, LINK_STATES, MAX_HOP_MS, MAX_VOTERS, SEAT_STATES, SHARED } from './live-class.ts';
+import { LENSES, LINK_STATES, LIST_ENGINES, MAX_HOP_MS, MAX_VOTERS, SEAT_STATES, SHARED } from './live-class.ts';
 
 /** No two links cross, and such a graph has fewer than three links for each node. */
 const MAX_LINKS = 3 * MAX_ROOM_CAPACITY;
@@ -19,8 +19,11 @@ export const liveSettingsSchema = v.strictObject(
     lens: v.picklist(LENSES, `lens must be one of ${LENSES.join(', ')}.`),
     hopMs: v.pipe(v.number(HOP_TEXT), v.minValue(0, HOP_TEXT), v.maxValue(MAX_HOP_MS, HOP_TEXT)),
     shares: v.picklist(SHARED, `shares must be ${SHARED.join(' or ')}.`),
+    mayMove: v.boolean('mayMove must be true or false.'),
+    paused: v.boolean('paused must be true or false.'),
+    why: v.nullable(v.picklist(LIST_ENGINES, `why must be null or one of ${LIST_ENGINES.join(', ')}.`)),
   },
-  'The live class has the settings lens, hopMs and shares.',
+  'The live class has the settings lens, hopMs, shares, mayMove, paused and why.',
 );
 
 /** `live-class.ts` explains the fields. */
@@ -31,11 +34,11 @@ export const liveClassSchema = v.strictObject({
   hasHealed: v.boolean(),
   studentsUntil: v.optional(v.pipe(v.number(), v.finite())),
   phonesRunAutomerge: v.boolean(),
-  // Not strict, because the seats in older recordings have one more field.
   seats: arrayUpTo(
-    v.object({ id: nodeIdSchema, state: v.picklist(SEAT_STATES), isDown: v.boolean() }),
+    v.strictObject({ id: nodeIdSchema, thing: count, state: v.picklist(SEAT_STATES), isDown: v.boolean() }),
     MAX_ROOM_CAPACITY,
   ),
+  nextThing: count,
   cuts: wires,
   slow: wires,
   unplugged: arrayUpTo(nodeIdSchema, MAX_ROOM_CAPACITY),

@@ -10,7 +10,13 @@ export interface LiveClass {
   readonly shares: Shared;
   /** What the projector shows of the class. */
   readonly lens: Lens;
-  /** The teacher has broken the network and healed it under this lens, so ‘Next’ goes on to another. */
+  /** The second round of the list: students may also move a shared thing to the front. */
+  readonly mayMove: boolean;
+  /** The teacher has stopped all hands. Honest phones then make no edits, but their nodes run on. */
+  readonly paused: boolean;
+  /** Under ‘Merge’, the engine of which the projector shows what it stores of one conflict. */
+  readonly why: ListEngine | null;
+  /** The teacher has broken the network and healed it under this lens and in this round, so ‘Next’ goes on to another. */
   readonly hasHealed: boolean;
   /**
    * Set if the students have the floor: they may pull each other's plugs, and ‘Next’ breaks nothing. It's when their time
@@ -19,10 +25,12 @@ export interface LiveClass {
   readonly studentsUntil?: Milliseconds | undefined;
   /** How long every link holds a message back. */
   readonly hopMs: Milliseconds;
-  /** False in a class that is too large to download Automerge. The projector then replays the list in it, as it does every text. */
+  /** False in a class that is too large to download Automerge. The list is then only merged in two ways. */
   readonly phonesRunAutomerge: boolean;
   /** A seat's index is its number, which says where it is (`placeOf`). */
   readonly seats: readonly GridSeat[];
+  /** The number of the thing that is dealt next. So a newcomer doesn't get one that a leaver has left on the list. */
+  readonly nextThing: number;
   /** The teacher's faults. Those of wires belong to the seats, so they stay whoever comes or goes. A wall is a row of cuts. */
   readonly cuts: readonly Wire[];
   readonly slow: readonly Wire[];
@@ -32,7 +40,7 @@ export interface LiveClass {
   /** The room's count of heals when these faults were last cleared. */
   readonly heals: number;
   readonly election: LiveElection;
-  /** A student's tab only gets its own links, and no seats. */
+  /** A student's tab only gets its own links. */
   readonly links: readonly LiveLink[];
 }
 
@@ -41,7 +49,23 @@ export const SHARED = ['list', 'text'] as const;
 export type Shared = (typeof SHARED)[number];
 
 /** What the teacher sets directly. Setting `shares` begins an empty list or text. */
-export type LiveSettings = Partial<Pick<LiveClass, 'lens' | 'hopMs' | 'shares'>>;
+export type LiveSettings = Partial<Pick<LiveClass, 'lens' | 'hopMs' | 'shares' | 'mayMove' | 'paused' | 'why'>>;
+
+/** The ways in which the list is merged: last write wins, and two CRDT libraries. */
+export const LIST_LIBRARIES = ['yjs', 'automerge'] as const;
+export type ListLibrary = (typeof LIST_LIBRARIES)[number];
+
+export const LIST_ENGINES = ['lww', ...LIST_LIBRARIES] as const;
+export type ListEngine = (typeof LIST_ENGINES)[number];
+
+export const LIST_ENGINE_NAMES: { readonly [Engine in ListEngine]: string } = {
+  lww: 'Last write wins',
+  yjs: 'Yjs',
+  automerge: 'Automerge',
+};
+
+export const enginesOf = ({ phonesRunAutomerge }: Pick<LiveClass, 'phonesRunAutomerge'>): ListEngine[] =>
+  LIST_ENGINES.filter((engine) => engine !== 'automerge' || phonesRunAutomerge);
 
 export const LENSES = ['gossip', 'clocks', 'merge', 'leader'] as const;
 export type Lens = (typeof LENSES)[number];
@@ -77,6 +101,8 @@ export const SEAT_STATES = ['awake', 'asleep', 'absent'] as const;
 
 export interface GridSeat {
   readonly id: NodeId;
+  /** The number of its student's own thing. */
+  readonly thing: number;
   readonly state: (typeof SEAT_STATES)[number];
   /** Its node is unplugged or has crashed, or was when it went away. */
   readonly isDown: boolean;

@@ -235,7 +235,7 @@ describe('the board’s labs with five phones, by clicks and one key', () => {
 
   step('the plan goes on after the third lab', async () => {
     await press(projector, LAB.anyNext);
-    await button(pupils[0]!.page, LIVE.anyThing).first().waitFor();
+    await button(pupils[0]!.page, LIVE.ownThing).first().waitFor();
   });
 
   step('the teacher chooses the sides, and a replay shows a round', async () => {

@@ -1,6 +1,6 @@
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { MISSING_REPLICA_TEXTS } from '#client/pages/student/live/own-words.ts';
+import { MISSING_LIST_TEXTS } from '#client/pages/student/live/own-words.ts';
 import { NO_WEBRTC_ADVICE } from '#client/views/words/browser-words.ts';
 import { Phone } from '../../support/phones/phone.ts';
 import { WITHOUT_RELAY } from '../../support/browsers/lan.ts';
@@ -205,7 +205,7 @@ test('without WebAssembly, a phone writes in the text, and its list goes without
   await phone.scan(classroom.joinUrl);
   await write(phone, 'odd');
   await teacher.callConsole('live', [{ shares: 'list' }]);
-  await words(phone.page, MISSING_REPLICA_TEXTS['cannot run']).waitFor();
+  await words(phone.page, MISSING_LIST_TEXTS['cannot run']).waitFor();
   expect(downloads.filter((url) => url.endsWith('.wasm'))).toEqual([]);
   expect(phone.errors).toEqual([]);
 });

@@ -17,9 +17,13 @@ const titled = (title: string) => (excuse === null ? title : `${title} (skipped:
 
 const PATIENT = { timeout: 60_000 };
 
-const add = ({ page }: Student) => button(page, LIVE.anyThing).first().click();
+const add = ({ page }: Student) => button(page, LIVE.ownThing).first().click();
 const thingCountsOf = (students: readonly Student[]) =>
-  Promise.all(students.map((student) => student.run(({ live }) => live.state().replicas.yjs?.length)));
+  Promise.all(
+    students.map((student) =>
+      student.run(({ live }) => live.state().replicas.yjs?.slice(live.state().shared.length).length),
+    ),
+  );
 
 /** Each student's paths to the others, in the order of the seats. */
 async function pathsOf(students: readonly Student[]) {

@@ -3,16 +3,16 @@ import { MAX_PHONES_FOR_AUTOMERGE, MAX_VOTERS } from '#src/room/live/live-class.
 import { add, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
-test('GRID-2 in a hall, only the projector runs Automerge, and those without a vote learn the leader', async () => {
+test('GRID-2 in a hall, nobody runs Automerge, and those without a vote learn the leader', async () => {
   const room = await openClass();
   const students = await room.join(MAX_PHONES_FOR_AUTOMERGE + 1);
   const live = await VirtualLiveClass.open(room, 'yjs');
   await live.look('merge');
   for (const student of [students[0]!, students.at(-1)!]) await add(student);
-  await live.says('Last write wins lost 1 thing to slow gossip. Yjs and Automerge kept both.');
-  expect(live.view.panel).toMatchObject({ isAutomergeReplayed: true });
+  await live.says('Concurrent edits left last write wins with 1 missing. Yjs got all of it right.');
+  expect(live.view.panel).toMatchObject({ replicas: [{ engine: 'lww' }, { engine: 'yjs' }] });
   expect(students.filter((student) => stateOf(student).replicas.automerge)).toEqual([]);
-  expect(students[0]!.shows.live!.replicas.automerge).toBe('on the projector');
+  expect(students[0]!.shows.live!.lists.automerge).toBe('not in a hall');
 
   await live.look('leader');
   await live.leaderAmong();

@@ -8,7 +8,7 @@ import type { Lens } from '#src/room/live/live-class.ts';
 
 const HOP_MS = 1_000;
 
-type Add = (student: Student, thing: string) => Promise<unknown>;
+type Add = (student: Student) => Promise<unknown>;
 
 /** Finds a bug if the lens says anything else after `play`, in a live class of six. It has no faults to switch off. */
 function lensSays(lens: Lens, sentence: RegExp, play: (live: VirtualLiveClass, add: Add) => Promise<unknown>): Check {
@@ -33,11 +33,8 @@ function lensSays(lens: Lens, sentence: RegExp, play: (live: VirtualLiveClass, a
 
 /** The second thing is added once the first has reached everybody. */
 async function addInTurn({ room, rows }: VirtualLiveClass, add: Add): Promise<void> {
-  for (const [student, thing] of [
-    [rows[0]![0]!, 'cake'],
-    [rows[1]![2]!, 'bike'],
-  ] as const) {
-    await add(student, thing);
+  for (const student of [rows[0]![0]!, rows[1]![2]!]) {
+    await add(student);
     await room.pass(10 * HOP_MS);
   }
 }
@@ -49,7 +46,7 @@ export const LENS_MUTANTS: readonly Mutant[] = [
       name: 'gossip-stops-after-one-hop',
       module: 'protocols/gossip/gossip.ts',
       caughtBy: lensSays('gossip', /cake reached all 6 nodes, in 3 hops/, async ({ room, rows }, add) => {
-        await add(rows[0]![0]!, 'cake');
+        await add(rows[0]![0]!);
         await room.pass(4 * HOP_MS);
       }),
       withFaultsOff: 'caught',
@@ -63,7 +60,7 @@ export const LENS_MUTANTS: readonly Mutant[] = [
     {
       name: 'clock-merges-to-the-minimum',
       module: 'node/clocks/vector-clock.ts',
-      caughtBy: lensSays('clocks', /cake happened before B3’s bike/, addInTurn),
+      caughtBy: lensSays('clocks', /cake happened before B3’s flower/, addInTurn),
       withFaultsOff: 'caught',
     },
     'Math.max(',
@@ -75,7 +72,7 @@ export const LENS_MUTANTS: readonly Mutant[] = [
     {
       name: 'register-keeps-the-first-write',
       module: 'protocols/merge/lww-register.ts',
-      caughtBy: lensSays('merge', /last write wins has lost nothing/, addInTurn),
+      caughtBy: lensSays('merge', /Last write wins has the right things/, addInTurn),
       withFaultsOff: 'caught',
     },
     'this.#latest.timestamp) > 0',

@@ -126,32 +126,37 @@ describe('a lesson with two tabs, three simulated students and a teacher', () =>
     await kept.context().close();
   });
 
-  step('in the live class, two add a thing while one is unplugged, and only last write wins loses one', async () => {
-    const [away, other] = nodes as [Student, Student];
-    const has = (student: Student, things: readonly string[]) =>
-      student.until(
-        'the things',
-        ({ live }, wanted) => {
-          const { yjs, automerge } = live.state().replicas;
-          return (
-            yjs && automerge && wanted.every((id) => [yjs, automerge].every((list) => list.some((each) => each === id)))
-          );
-        },
-        things,
-      );
-    await teacher.callConsole('open', ['live']);
-    await chooseLens(page, 'merge');
-    for (const node of nodes) await has(node, []);
-    const { name } = await away.call('self');
-    await press(page, LIVE.unplug(name));
-    await away.hasOpenLinks(0);
-    const things = await Promise.all([away, other].map((student) => student.run(({ live }) => live.add())));
-    await press(page, LIVE.heal);
-    for (const node of nodes) await has(node, things);
-    const { lww } = (await other.run(({ live }) => live.state())).replicas;
-    expect(lww).toHaveLength(1);
-    await sees(page, 'live-sentence', 1);
-  });
+  step(
+    'in the live class, two put their things on while one is unplugged, and only last write wins loses one',
+    async () => {
+      const [away, other] = nodes as [Student, Student];
+      const has = (student: Student, things: readonly string[]) =>
+        student.until(
+          'the things',
+          ({ live }, wanted) => {
+            const { yjs, automerge } = live.state().replicas;
+            return (
+              yjs &&
+              automerge &&
+              wanted.every((id) => [yjs, automerge].every((list) => list.some((each) => each === id)))
+            );
+          },
+          things,
+        );
+      await teacher.callConsole('open', ['live']);
+      await chooseLens(page, 'merge');
+      for (const node of nodes) await has(node, []);
+      const { name } = await away.call('self');
+      await press(page, LIVE.unplug(name));
+      await away.hasOpenLinks(0);
+      const things = await Promise.all([away, other].map((student) => student.run(({ live }) => live.add())));
+      await press(page, LIVE.heal);
+      for (const node of nodes) await has(node, things);
+      const { lww } = (await other.run(({ live }) => live.state())).replicas;
+      expect(things.filter((id) => lww!.includes(id))).toHaveLength(1);
+      await sees(page, 'live-sentence', 1);
+    },
+  );
 
   step('no page has complained', async () => {
     expect([...classroom.students, ...nodes].flatMap(({ errors }) => errors)).toEqual([]);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fieldKey } from '#src/lesson/lab-kit/class-play.ts';
-import { LIST_ENGINES, type ListEngine } from '#src/protocols/board/shared-list.ts';
+import { LIST_ENGINES, type ListEngine } from '#src/room/live/live-class.ts';
 import { classLabOf } from '#src/room/lesson.ts';
 import { fatesOn } from '../../support/merge/listed-things.ts';
 import { holdAutomerge } from '../../support/virtual/live-class.ts';

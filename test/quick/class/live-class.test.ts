@@ -4,6 +4,7 @@ import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
 import { signedText } from '#src/node/runtime/environment.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { toBase64 } from '#src/node/wire/base64.ts';
+import { SHARED_THINGS } from '#src/protocols/list/things.ts';
 import { signedTextOf } from '#src/protocols/raft/grid/grid-raft.ts';
 import { GRID_RAFT } from '#src/protocols/raft/grid/standing.ts';
 import { partitionsOf, wiresOf } from '#src/room/live/seating.ts';
@@ -15,6 +16,9 @@ import type { Student } from '../../support/virtual/virtual-class.ts';
 
 /** The live class, with six students in two rows. `slow/class/live-monkey.test.ts` has random and larger classes. */
 
+const ONE_MISSING = 'Concurrent edits left last write wins with 1 missing. Yjs and Automerge got all of it right.';
+
+/** A1 has the cake, A3 the rocket, and B3 the flower. */
 async function sixInTwoRows() {
   const room = await openClass();
   await room.join(6);
@@ -29,7 +33,7 @@ test('LIVE-2 a thing takes a hop’s time for each link, until the live class is
   await teacher.order((orders) => orders.live({ hopMs: 1_000 }));
   await expect(teacher.order((orders) => orders.live({ hopMs: -1 }))).rejects.toThrow('bad-rule: hopMs');
   const addedAt = room.world.now;
-  const cake = await add(a1, 'cake');
+  const cake = await add(a1);
   await live.says('A1’s cake spreads by gossip: each node that gets it passes it on to its neighbours.');
   await room.until('the far corner', () => stateOf(b3).replicas.yjs!.includes(cake));
   expect(Math.floor((room.world.now - addedAt) / 1_000)).toBe(3);
@@ -47,58 +51,123 @@ test('the clicker splits and heals, and each lens names the partition as the cau
   const { room, teacher, live, a1, a3 } = await sixInTwoRows();
   await teacher.next('split');
   await live.isLinked();
-  const cake = await add(a1, 'cake');
+  const cake = await add(a1);
   await live.says('A1’s cake has reached 4 of 6 nodes. It waits for 2 nodes behind a partition.');
   expect(live.view.waiting).toHaveLength(2);
-  const bike = await add(a3, 'bike');
+  await room.pass(2_000);
+  const rocket = await add(a3);
   await live.look('clocks');
-  await live.says('A1’s cake and A3’s bike are concurrent: they were added on two sides of a partition.');
+  await live.says('A1’s cake and A3’s rocket are concurrent: they came from two sides of a partition.');
   await live.look('merge');
   await live.says('The class is in 2 partitions. Each still accepts writes, so the replicas of the list diverge.');
 
   await teacher.next('heal');
-  await live.converges([cake, bike]);
-  await live.says('Last write wins lost 1 thing to a partition. Yjs and Automerge kept both.');
-  expect(live.view.conflict).toMatchObject({ winner: { id: bike }, partitions: [{ length: 4 }, { length: 2 }] });
-  expect(stateOf(a1).replicas.lww).toEqual([bike]);
-  await room.until('the loss on its phone', () => JSON.stringify(a1.shows.live!.replicas.lww).includes('"lost":1'));
-  expect(live.view.held).toMatchObject([
-    { id: cake, fate: 'lost' },
-    { id: bike, tone: 'pink' },
-  ]);
+  await live.converges([cake, rocket]);
+  await live.says(ONE_MISSING);
+  expect(live.view.conflict).toEqual({
+    loser: a1.id,
+    winner: a3.id,
+    cause: 'partition',
+    partitions: [expect.objectContaining({ length: 4 }), expect.objectContaining({ length: 2 })],
+  });
+  expect(stateOf(a1).replicas.lww).toEqual([...SHARED_THINGS, rocket]);
+  await room.until('the loss on its phone', () => JSON.stringify(a1.shows.live!.lists.lww).includes('"missing"'));
 
   // A later partition has cost nothing, so the picture keeps to the one that has.
   await live.change({ do: 'plug', id: a1.id, isIn: false });
   await live.change({ do: 'heal' });
   expect(live.view.conflict!.partitions.map(({ length }) => length)).toEqual([4, 2]);
-  await teacher.next('lens');
-  for (const kind of ['split', 'heal', 'step'] as const) await teacher.next(kind);
+  const whys = ['why', 'why', 'why'] as const;
+  for (const kind of [...whys, 'round', 'split', 'heal', ...whys, 'lens', 'split', 'heal', 'step'] as const)
+    await teacher.next(kind);
   expect(teacher.shows.live).toBeNull();
 });
 
-test('without a partition, a loss is blamed on slow gossip, or on the clock that has decided', async () => {
-  const { room, teacher, live, a1, b3 } = await sixInTwoRows();
+test('a loss is blamed on concurrency, unless a partition or a clock has decided it', async () => {
+  const { room, teacher, live, a1, a3, b3 } = await sixInTwoRows();
   await live.look('clocks');
-  await live.converges([await add(b3, 'bell')]);
+  await live.converges([await add(b3)]);
   await room.pass(5_000);
   await live.change({ do: 'set', settings: { hopMs: 2_000 } });
-  await add(a1, 'cake');
-  await live.says('B3’s bell happened before A1’s cake: A1 had seen it. So all nodes get them in this order.');
-  await add(b3, 'bike');
+  await add(a1);
+  await live.says('B3’s flower happened before A1’s cake: A1 had seen it. So all nodes get them in this order.');
+  await b3.act(({ netsplit }) => netsplit.live.remove());
   await room.pass(2_000);
-  expect(live.sentence).toBe('A1’s cake and B3’s bike are concurrent: each was added before the other had arrived.');
+  expect(live.sentence).toBe('A1’s cake and B3’s removal are concurrent: neither author had seen the other’s edit.');
   await live.look('merge');
-  await live.says('Last write wins lost 1 thing to slow gossip. Yjs and Automerge kept all 3.');
+  await live.says(ONE_MISSING);
+  expect(live.view.conflict!.cause).toBe('concurrency');
 
-  await live.change({ do: 'set', settings: { shares: 'list' } });
+  // These two would have been concurrent without the wall, too.
+  await live.begin('list');
+  await live.change({ do: 'split' });
+  await add(a1);
+  await room.pass(2_000);
+  await add(a3);
+  await live.change({ do: 'heal' });
+  await live.says(ONE_MISSING);
+  expect(live.view.conflict).toMatchObject({ cause: 'concurrency', partitions: [] });
+
+  await live.begin('list');
   await teacher.order(({ node }) => node(a1.id, { wallOffsetMs: 60_000 }));
   await room.pass(500);
-  await live.converges([await add(a1, 'key')]);
-  await live.says('No writes were concurrent, so last write wins has lost nothing. Yjs and Automerge kept it.');
-  await add(b3, 'mug');
-  await live.says('Last write wins lost 1 thing to a wrong clock. Yjs and Automerge kept both.');
-  await live.look('clocks');
-  await live.says('A1’s key happened before B3’s mug: B3 had seen it. So all nodes get them in this order.');
+  await live.converges([await add(a1)]);
+  await live.says('Last write wins has the right things on its list. Yjs and Automerge got all of it right, too.');
+  await add(b3);
+  await live.says('A wrong clock left last write wins with 1 missing. Yjs and Automerge got all of it right.');
+});
+
+test('LIST-3 a phone refuses a move that isn’t allowed, and says why', async () => {
+  const { room, teacher, live, a1 } = await sixInTwoRows();
+  const refusal = (move: (live: Student['content']['netsplit']['live']) => unknown) =>
+    expect(a1.act(({ netsplit }) => move(netsplit.live))).rejects;
+  await refusal(({ remove }) => remove()).toThrow('Your cake is off the list already.');
+  await refusal(({ move }) => move('pizza')).toThrow('second round');
+  expect(await add(a1)).toBe(a1.id);
+  await room.pass(4_900);
+  await refusal(({ remove }) => remove()).toThrow('Wait 1 second.');
+  await teacher.order((orders) => orders.live({ mayMove: true }));
+  await room.pass(500);
+  await refusal(({ move }) => move(a1.id)).toThrow('Only these move to the front');
+
+  await teacher.press('s');
+  await room.pass(500);
+  await refusal(({ move }) => move('guitar')).toThrow('Look at the projector');
+  await teacher.press('s');
+  await room.pass(500);
+  await live.move(a1, ({ move }) => move('guitar'));
+  expect(stateOf(a1).replicas.automerge).toEqual(['guitar', 'pizza', 'umbrella', a1.id]);
+  await teacher.next('split');
+  await teacher.next('heal');
+  await room.pass(5_000);
+  await refusal(({ remove }) => remove()).toThrow('Look at the projector');
+});
+
+test('no node’s reports keep a lens from going on to a newer edit', async () => {
+  const room = await openClass();
+  const hostile = new HostileStudent(room.scan({ playsAlong: false }));
+  const [ada, ben] = await room.join(3, { playsAlong: false });
+  await hostile.student.isInside();
+  const live = await VirtualLiveClass.open(room);
+  await live.converges([await add(ada)]);
+  const arrival = hostile.annotations.get('got')!;
+  hostile.repeat(20, 2_000, () => hostile.record(arrival));
+  await room.pass(3_000);
+  await add(ben);
+  await room.pass(8_000);
+  expect(live.view.panel).toMatchObject({ thing: { by: ben.id } });
+});
+
+test('a person who joins simulated students gets a seat in their middle', async () => {
+  const room = await openClass();
+  await room.teacher.order(({ classmates }) => classmates(9));
+  await room.teacher.order(({ open }) => open('live'));
+  const [person] = await room.join(1);
+  const seats = await room.until('a tenth seat', () => {
+    const rows = room.teacher.content.netsplit.teacher.live()!.seats;
+    return rows.flat().length === 10 && rows;
+  });
+  expect(seats[1]![1]).toBe(person.id);
 });
 
 test('LIVE-3 a sleeper and a leaver are bridged, but their plugs and cuts only after a heal', async () => {
@@ -120,7 +189,7 @@ test('LIVE-3 a sleeper and a leaver are bridged, but their plugs and cuts only a
   await live.change({ do: 'heal' });
   await live.isLinked();
   expect(live.view.activity.seats.filter(({ isDown }) => isDown)).toEqual([]);
-  await live.converges([await add(a1)], [a1, a3, b1, b3]);
+  await live.converges([await add(b1)], [a1, a3, b1, b3]);
 });
 
 test('a healed cut isn’t drawn again while its nodes’ next reports are on their way', async () => {
@@ -160,6 +229,8 @@ test('seats stay through reloads, and a newcomer gets a leaver’s', async () =>
   const [newcomer] = await room.join(1);
   await live.converges([cake], [newcomer, a1]);
   expect(seats()).toEqual(before.with(1, newcomer.id));
+  // The leaver's bike might still be on the list.
+  expect(newcomer.shows.live!.thing!.name).toBe('apple');
 });
 
 test('a newcomer doesn’t get a seat that the teacher has unplugged, which would mend that fault', async () => {
@@ -185,10 +256,10 @@ test('without the server, the teacher still starts the live class, splits it and
   await live.isLinked();
   const things = [await add(a1), await add(a3)];
   await room.pass(5_000);
-  expect(stateOf(a1).replicas.yjs).toEqual([things[0]]);
+  expect(stateOf(a1).replicas.yjs).toEqual([...SHARED_THINGS, things[0]]);
   await teacher.next('heal');
   await live.converges(things);
-  await live.says('Last write wins lost 1 thing to a partition. Yjs and Automerge kept both.');
+  await live.says(ONE_MISSING);
 });
 
 test('a tap waits for Automerge, and a phone that can’t get it goes on without, until it can', async () => {
@@ -199,42 +270,23 @@ test('a tap waits for Automerge, and a phone that can’t get it goes on without
   const late = room.scan();
   const automerge = holdAutomerge(late);
   await room.until('a list without Automerge', () => late.isLoaded && stateOf(late).replicas.yjs);
-  const cake = await add(late, 'cake');
+  await room.until('its seat', () => late.shows.live?.thing);
+  const key = await add(late);
   await room.pass(3_000);
-  expect(late.shows.live).toMatchObject({ pending: ['cake'], replicas: { automerge: 'loading' } });
-  expect(stateOf(ada).replicas.yjs).toEqual([]);
+  expect(late.shows.live).toMatchObject({ isPending: true, lists: { automerge: 'loading' } });
+  expect(stateOf(ada).replicas.yjs).toEqual(SHARED_THINGS);
 
   await automerge.fail();
-  await room.until('the cake', () => stateOf(ada).replicas.yjs!.includes(cake));
-  await live.says('No writes were concurrent, so last write wins has lost nothing. Yjs kept it.');
-  expect(live.view.panel).toMatchObject({ replicas: { automerge: { counts: { lost: 0, 'not given': 1 } } } });
+  await room.until('the key', () => stateOf(ada).replicas.yjs!.includes(key));
+  await live.says('Last write wins has the right things on its list. Yjs got all of it right, too.');
+  expect(live.view.panel).toMatchObject({ replicas: [{}, {}, { list: { absent: [{ mark: 'not given' }] } }] });
   const secondTry = holdAutomerge(late);
-  await room.until('the second try', () => late.shows.live!.replicas.automerge === 'loading');
-  const bike = await add(late, 'bike');
-  await room.until('the bike', () => stateOf(ada).replicas.yjs!.includes(bike));
+  await room.until('the second try', () => late.shows.live!.lists.automerge === 'loading');
+  await live.move(late, ({ remove }) => remove());
+  await room.until('no key', () => !stateOf(ada).replicas.yjs!.includes(key));
   await secondTry.finish();
   await room.until('Automerge', () => stateOf(late).replicas.automerge);
-  await live.converges([await add(late)], [ada, ben, late]);
-});
-
-test('LIST-1 nobody can take a thing off the list', async () => {
-  const { live, a1, a2 } = await sixInTwoRows();
-  const cake = await add(a1);
-  await live.converges([cake]);
-  await a2.act(({ node }) => {
-    // Its own engines are the plain ones, so its edit carries real deletions.
-    const board = node.board!;
-    for (const name of board.engineNames) {
-      const guarded = board.engine(name)!.engine as unknown as { inner: { inner: unknown } };
-      guarded.inner = guarded.inner.inner as never;
-    }
-    node.node!.step(() => board.edit({ do: 'drop', key: 'things', position: 0 }));
-  });
-  await live.room.until('the edit', () => stateOf(a1).vector[a2.id as never] === 1);
-  expect([stateOf(a2).replicas, stateOf(a1).replicas]).toEqual([
-    { lww: [], yjs: [], automerge: [] },
-    { lww: [cake], yjs: [cake], automerge: [cake] },
-  ]);
+  await live.converges([await live.move(late, ({ add }) => add())], [ada, ben, late]);
 });
 
 test('GRID-1 a partition is one for Raft: the larger side elects, and the old leader is drawn until it hears', async () => {

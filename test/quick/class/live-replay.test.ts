@@ -47,7 +47,7 @@ test('a replay shows what the projector showed at each moment, also on the way b
     await room.pass(100);
   }
   await live.leaderAmong();
-  await add(a1, 'bell');
+  await add(b1);
   await keep('gossip');
   await live.look('merge');
   await teacher.next('split');
@@ -56,6 +56,10 @@ test('a replay shows what the projector showed at each moment, also on the way b
   await keep('a split');
   await teacher.next('heal');
   await keep('a heal');
+  await teacher.next('why');
+  await teacher.next('why');
+  await keep('‘Why?’');
+  await teacher.order((orders) => orders.live({ why: null, paused: false }));
   await b1.act(({ session }) => session.unplug());
   await keep('a pulled plug');
   await live.change({ do: 'heal' });

@@ -44,7 +44,7 @@ test('after typing on both sides of a split, Yjs and Automerge have every letter
 
   const merged = 'We all go by night train.';
   await allRead(merged);
-  await live.says('Last write wins lost 1 edit to a partition. Yjs and Automerge merge concurrent edits.');
+  await live.says('Concurrent edits made last write wins lose 1 edit. Yjs and Automerge merge concurrent edits.');
   expect(room.students.map((student) => textAt(student, 'lww'))).toEqual(Array(6).fill('We go by night train.'));
   const replayed = (['lww', 'yjs', 'automerge'] as const).map((name) =>
     replayedText(live.view.panel as TextsPanel, name),
@@ -83,8 +83,9 @@ test('a new text or list begins empty, on the phones and on the projector', asyn
   await allRead('New');
 
   await live.begin('list');
-  await live.says('Each node merges the same list in three ways. Add a thing, and see which of them keep it.');
-  const cake = await add(left, 'cake');
+  await live.says('Each node merges the same list in three ways. Put your thing on it.');
+  const cake = await add(left);
   await live.converges([cake]);
-  expect([stateOf(right).replicas, textAt(right)]).toEqual([{ lww: [cake], yjs: [cake], automerge: [cake] }, '']);
+  const list = [...stateOf(right).shared, cake];
+  expect(stateOf(right).replicas).toEqual({ lww: list, yjs: list, automerge: list });
 });

@@ -1,8 +1,6 @@
-import * as automerge from '@automerge/automerge';
 import type { Page } from 'playwright-core';
 import * as v from 'valibot';
 import { afterAll, expect } from 'vitest';
-import * as Y from 'yjs';
 import { conditionWords, ruleWords } from '#client/views/words/rule-words.ts';
 import type { RoomCode } from '#src/node/vocabulary.ts';
 import { decodeBody, decodeFrame } from '#src/node/wire/frame.ts';
@@ -10,18 +8,20 @@ import { LABEL_BYTES, Reassembler } from '#src/node/wire/lane.ts';
 import { decodeEdit, type WireEdit } from '#src/protocols/board/messages.ts';
 import { gossipSchema } from '#src/protocols/gossip/messages.ts';
 import { editIdOf } from '#src/protocols/merge/edit.ts';
+import { LIST_ENGINE_NAMES } from '#src/room/live/live-class.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { LIVE, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
 import { sees, words } from '../../support/tabs/parts.ts';
 import { button, chooseLens, press } from '../../support/tabs/press.ts';
+import { bareAutomerge, bareYjs } from '../../support/virtual/list-oracle.ts';
+import { click } from '../../support/tabs/taught-plan.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 
 /** The live class over real data channels. `quick/class/live-class.test.ts` has what happens, and when. */
 
-const FIELD = 'list things';
-
 let classroom: Classroom;
+let teacher: Teacher;
 let projector: Page;
 let students: readonly Student[];
 /** The columns of seats, from top to bottom. */
@@ -29,18 +29,24 @@ let left: Student[], middle: Student[], right: Student[];
 afterAll(() => classroom?.close());
 
 const step = orderedSteps();
-const add = ({ page }: Student) => button(page, LIVE.anyThing).first().click();
+const tap = ({ page }: Student) => button(page, LIVE.ownThing).click();
 const nameOf = async (student: Student) => (await student.call('self')).name;
+/** Waits until Automerge has this many things beside the three shared ones. */
 const allHave = (count: number, some = students) =>
   Promise.all(
     some.map((student) =>
-      student.until(`${count} things`, ({ live }, wanted) => live.state().replicas.automerge?.length === wanted, count),
+      student.until(
+        `${count} things`,
+        ({ live }, wanted) => live.state().replicas.automerge?.length === wanted,
+        count + 3,
+      ),
     ),
   );
 
 step('six students unplug the middle column, and their replicas are what the bare libraries make', async () => {
   classroom = await Classroom.open();
-  projector = (await Teacher.of(classroom)).page;
+  teacher = await Teacher.of(classroom);
+  projector = teacher.page;
   students = await classroom.join(6, undefined, async (page) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.addInitScript(tapChannels);
@@ -52,12 +58,12 @@ step('six students unplug the middle column, and their replicas are what the bar
   const seats = await projector.evaluate(() => window.netsplit!.teacher!.live()!.seats);
   const columnOf = (column: number) => seats.map((row) => students[ids.indexOf(row[column]!)]!);
   [left, middle, right] = [columnOf(0), columnOf(1), columnOf(2)];
-  await add(middle[1]!);
+  await tap(middle[1]!);
   await allHave(1);
 
   for (const { page } of middle) await press(page, STUDENT.unplug);
   for (const student of middle) await student.hasOpenLinks(0);
-  for (const student of [...left, right[0]!]) await add(student);
+  for (const student of [...left, right[0]!]) await tap(student);
   await Promise.all([allHave(3, left), allHave(2, right), allHave(1, middle)]);
   await sees(projector, 'live-sentence', 4);
 
@@ -66,12 +72,11 @@ step('six students unplug the middle column, and their replicas are what the bar
   for (const student of students) {
     const { replicas } = await student.run(({ live }) => live.state());
     const edits = await editsOnChannels(student.page, (await student.call('self')).room as RoomCode);
-    const namesOf = (replica: readonly string[] | null) => replica!.map((id) => edits.get(id)!.action);
-    const asInserts = (names: readonly string[]) => names.map((item) => ({ item }));
-    expect(namesOf(replicas.yjs)).toMatchObject(asInserts(bareYjs(updatesIn(edits, 'yjs'))));
-    expect(namesOf(replicas.automerge)).toMatchObject(asInserts(bareAutomerge(updatesIn(edits, 'automerge'))));
-    expect(replicas.lww!.length).toBeLessThan(3);
-    await sees(projector, 'live-sentence', 4 - replicas.lww!.length, 4);
+    const records = [...edits.values()];
+    expect(replicas.yjs).toEqual(bareYjs(records).getArray('things').toArray());
+    expect(replicas.automerge).toEqual(bareAutomerge(records).things.map(String));
+    expect(replicas.lww!.length).toBeLessThan(3 + 3);
+    await sees(projector, 'live-sentence', 3 + 4 - replicas.lww!.length);
   }
 
   const centre = middle[1]!;
@@ -88,9 +93,51 @@ step('six students unplug the middle column, and their replicas are what the bar
   expect(students.flatMap(({ errors }) => errors)).toEqual([]);
 });
 
+step('the clicker leads through both rounds and ‘Why?’, and each heal stops the taps', async () => {
+  const [one, other] = [left[0]!, right[0]!];
+  const next = (label: string) => click(teacher, label);
+  const isApart = () => other.until('the wall', ({ live }) => live.state().neighbours.length < 2);
+  const explain = async (libraryWords: string) => {
+    await next('Why? Last write wins');
+    await words(projector, 'this list is dropped').waitFor();
+    await next('Why? Yjs');
+    await words(projector, 'right origin').first().waitFor();
+    await words(projector, libraryWords).waitFor();
+    await next('Why? Automerge');
+    await words(projector, 'inserted after').first().waitFor();
+  };
+
+  // The class is still split. One side takes a thing off, and the other writes later.
+  await tap(one);
+  await one.until('its removal', ({ live, self }) => !live.state().replicas.yjs!.includes(self().id as never));
+  await tap(right[1]!);
+  await next('Heal');
+  await words(one.page, 'Look at the projector').waitFor();
+  expect(await button(middle[0]!.page, LIVE.ownThing).isDisabled()).toBe(true);
+  await allHave(4);
+  await words(projector, 'Yjs and Automerge got all of it right.').waitFor();
+  await explain('Each has its own id');
+
+  await next('Round 2');
+  await next('Split the class');
+  await isApart();
+  await words(projector, 'Everybody: move the pizza to the front.').waitFor();
+  for (const { page } of [one, other]) await button(page, LIVE.toFront('pizza')).click();
+  await words(projector, 'both moved the pizza').waitFor();
+  await next('Heal');
+  await allHave(5);
+  await words(projector, 'but made 1 duplicate.').waitFor();
+  await words(other.page.getByRole('group', { name: LIST_ENGINE_NAMES.automerge }), '1 duplicate').waitFor();
+  await explain('both copies stay.');
+
+  await next('Leader');
+  expect(students.flatMap(({ errors }) => errors)).toEqual([]);
+});
+
 step('with the tool ‘Slow’, a click slows a link down, and a second one makes it quick again', async () => {
   const name = LIVE.slowDown(await nameOf(right[0]!), await nameOf(right[1]!));
   const link = (pressed: boolean) => projector.getByRole('button', { name, pressed, exact: true });
+  await chooseLens(projector, 'gossip');
   await press(projector, LIVE.slowTool);
   await link(false).click();
   await link(true).click();
@@ -110,12 +157,20 @@ step('looking closer, the teacher sets a clock five seconds ahead, and its list 
   await ahead.until('a clock that is ahead', ({ clocks }) => clocks()!.wall - Date.now() > 4_000);
   await words(projector, conditionWords({ wallOffsetMs: 5_000 })).waitFor();
 
+  await button(ahead.page, LIVE.ownThing).and(ahead.page.locator(':enabled')).waitFor();
+  await button(later.page, LIVE.ownThing).and(later.page.locator(':enabled')).waitFor();
   const winner = await ahead.run(({ live }) => live.add());
-  await later.run(({ live }) => live.add());
+  await later.run(({ live }) => live.remove());
   await press(projector, LIVE.heal);
-  await allHave(6);
-  for (const student of students)
+  const [loser] = await idsOf([later]);
+  for (const student of students) {
+    await student.until(
+      'both edits',
+      ({ live }, ids) => ids.map((id) => live.state().replicas.yjs!.includes(id as never)).join() === 'true,false',
+      [winner, loser!],
+    );
     expect((await student.run(({ live }) => live.state())).replicas.lww!.at(-1)).toBe(winner);
+  }
 });
 
 step('with the keyboard, one direction of a link gets 30% loss, and the diagram shows a message’s causes', async () => {
@@ -138,24 +193,6 @@ step('with the keyboard, one direction of a link gets 30% loss, and the diagram 
   expect(selected).toMatch(new RegExp(`^\\s*(${await nameOf(from)}|${await nameOf(to)}) `));
   await words(projector, 'what could have caused it').waitFor();
 });
-
-function bareYjs(updates: readonly Uint8Array[]): string[] {
-  const doc = new Y.Doc();
-  for (const update of updates) Y.applyUpdate(doc, update);
-  return doc.getArray<string>(FIELD).toArray();
-}
-
-/** The change that makes the empty list never travels. Every replica makes the same one, as the list's own actor. */
-function bareAutomerge(changes: Uint8Array[]): string[] {
-  const actor = automerge.decodeChange(changes[0]!).ops[0]!.obj.split('@')[1]!;
-  const empty = automerge.change(automerge.init<{ [FIELD]: string[] }>({ actor }), { time: 0 }, (doc) => {
-    doc[FIELD] = [];
-  });
-  return automerge.applyChanges(automerge.clone(empty), changes)[0][FIELD].map(String);
-}
-
-const updatesIn = (edits: ReadonlyMap<string, WireEdit>, name: 'yjs' | 'automerge'): Uint8Array[] =>
-  [...edits.values()].map(({ effects }) => effects.find(({ engine }) => engine === name)!.operation!);
 
 /** The board's edits that this page has sent or received, by their ids. */
 async function editsOnChannels(page: Page, room: RoomCode): Promise<Map<string, WireEdit>> {

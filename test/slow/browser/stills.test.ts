@@ -7,7 +7,7 @@ import { CHOICES } from '#src/course/first-lesson-ending.ts';
 import { term } from '#src/course/glossary.ts';
 import { entryOf } from '#src/course/handbook/entries.ts';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
-import { LENSES } from '#src/room/live/live-class.ts';
+import { LENSES, LIST_ENGINES } from '#src/room/live/live-class.ts';
 import { serveGallery } from '../../gallery/serve.ts';
 import { packStill, unpackStill } from '../../gallery/still.ts';
 import { launchBrowser } from '../../support/browsers/browser.ts';
@@ -156,12 +156,25 @@ test('each lens of a split live class fits the projector and a phone, with long 
     await fitsBothProjectors();
   }
 
+  await live.change({ do: 'set', settings: { lens: 'merge', mayMove: true } });
+  await room.pass(500);
+  for (const each of students) await live.move(each, ({ move }) => move('umbrella'));
   await live.change({ do: 'heal' });
+  await live.comesToRest();
+  for (const why of [null, ...LIST_ENGINES]) {
+    await live.change({ do: 'set', settings: { why } });
+    await draw({ still: () => room.teacher.still({ hasTrace: false }) });
+    await sees(page, 'live-sentence');
+    await fitsBothProjectors();
+  }
+
   const { name } = (await live.leaderAmong()).shows.self;
   await room.pass(1_000);
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 375, height: 553 });
   await draw(student);
   await sees(page, 'own-live-sentence');
+  const lastButton = (await button(page, LIVE.toFront('umbrella')).boundingBox())!;
+  expect(lastButton.y + lastButton.height).toBeLessThanOrEqual(553);
   await sees(page, 'own-live-leader', ...(name === student.shows.self.name ? [] : [name]));
   expect(await faultsOn(page, 'phone')).toEqual([]);
   await page.setViewportSize(SMALL);

@@ -243,20 +243,25 @@ describe.skipIf(excuse !== null)(`WebKit, over plain http${excuse ? ` (skipped: 
         expect((await lessonOf(teacher))!.broken).toEqual([]);
       });
 
-    step('in the live class, it adds a thing behind a partition, and has its classmate’s after the heal', async () => {
-      await teacher.callConsole('close', []);
-      await teacher.callConsole('plan', [null]);
-      await teacher.watches(2);
-      await press(teacher.page, LIVE.start);
-      const state = () => webkit.evaluate(() => window.netsplit!.live.state());
-      await expect.poll(state, PATIENT).toMatchObject({ neighbours: { length: 1 }, replicas: { automerge: [] } });
-      await press(teacher.page, LIVE.split);
-      await expect.poll(state, PATIENT).toMatchObject({ neighbours: [] });
-      await webkit.click('button[aria-label^="Add the "]');
-      await button(classmate.page, LIVE.anyThing).first().tap();
-      await press(teacher.page, LIVE.heal);
-      await expect.poll(state, PATIENT).toMatchObject({ replicas: { yjs: { length: 2 }, automerge: { length: 2 } } });
-    });
+    step(
+      'in the live class, it puts its thing on behind a partition, and has its classmate’s after the heal',
+      async () => {
+        await teacher.callConsole('close', []);
+        await teacher.callConsole('plan', [null]);
+        await teacher.watches(2);
+        await press(teacher.page, LIVE.start);
+        const state = () => webkit.evaluate(() => window.netsplit!.live.state());
+        await expect
+          .poll(state, PATIENT)
+          .toMatchObject({ neighbours: { length: 1 }, replicas: { automerge: { length: 3 } } });
+        await press(teacher.page, LIVE.split);
+        await expect.poll(state, PATIENT).toMatchObject({ neighbours: [] });
+        await webkit.click('button[aria-label^="Put the "]');
+        await button(classmate.page, LIVE.ownThing).first().tap();
+        await press(teacher.page, LIVE.heal);
+        await expect.poll(state, PATIENT).toMatchObject({ replicas: { yjs: { length: 5 }, automerge: { length: 5 } } });
+      },
+    );
 
     step(
       'it writes in the live class’s text, reads what a classmate writes, and takes back its own last word',

@@ -5,14 +5,15 @@ import { Random } from '#src/node/runtime/random.ts';
 import { shuffled } from '#src/node/runtime/shuffled.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
-import { LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
+import { SHARED_THINGS } from '#src/protocols/list/things.ts';
+import { editIdOf } from '#src/protocols/merge/edit.ts';
 import { readStanding } from '#src/protocols/raft/grid/standing.ts';
 import { liveOf } from '#src/room/lesson.ts';
 import { LENSES, type LiveClass, MAX_VOTERS } from '#src/room/live/live-class.ts';
 import { wiresOf } from '#src/room/live/seating.ts';
 import type { RoomState } from '#src/room/room-state.ts';
 import { PLAYS_ALL, tries } from '../../support/tries.ts';
-import { stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
+import { mayMove, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { HostileStudent } from '../../support/virtual/monkey/hostile/hostile-student.ts';
 import { MOVES } from '../../support/virtual/monkey/hostile/moves.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
@@ -30,14 +31,6 @@ const LAG_MS: Milliseconds = 1_500;
 /** The longest that the projector takes to draw a change that it knows of. */
 const DRAWING_MS: Milliseconds = 400;
 
-const CAUSE_WORDS = {
-  clock: 'wrong clock',
-  partition: 'a partition',
-  away: 'absence',
-  hops: 'slow gossip',
-  unknown: 'other writes',
-};
-
 const RUNS = (PLAYS_ALL ? [4, 28, 60] : [4, 12]).flatMap((size) =>
   Array.from({ length: tries(1, size > 4 ? 2 : 10) }, (_, run) => ({ size, run })),
 );
@@ -52,6 +45,7 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 the monkey plays the live class with $size,
   await hostile.student.isInside();
   await teacher.order(({ choose }) => choose({ studentsMayUnplug: true }));
   const live = await VirtualLiveClass.open(room);
+  await live.change({ do: 'set', settings: { mayMove: true } });
   hostile.takeOverLinks();
 
   const keyOf = (ends: readonly NodeId[]) => ends.toSorted().join(' and ');
@@ -90,11 +84,17 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 the monkey plays the live class with $size,
   /** Each is a node, a term, and whom the node has backed in it. */
   const backers = new Set<string>();
   const voterCounts = new Set<number>();
-  /** For each honest thing: what its author had before, and what last write wins had there afterwards. */
-  const additions = new Map<
+  /** By the id of each honest move: the edits that its author had before, and what last write wins had there afterwards. */
+  const moves = new Map<
     string,
-    { readonly at: Milliseconds; readonly seen: readonly string[]; readonly list: readonly string[] }
+    {
+      readonly by: NodeId;
+      readonly at: Milliseconds;
+      readonly seen: readonly string[];
+      readonly list: readonly string[];
+    }
   >();
+  const editsAt = ({ content }: Student) => content.node.board?.records.map(({ edit }) => editIdOf(edit) as string);
   function note(event: TraceEvent): void {
     if (event.type === 'send') sentAt.set(`${event.node} ${event.to} ${event.message}`, world.now);
     if (event.type === 'receive') {
@@ -123,13 +123,13 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 the monkey plays the live class with $size,
     const { panel, tones = {} } = live.view;
     const things = panel?.kind === 'spread' ? [panel.thing] : panel?.kind === 'vectors' ? panel.things : [];
     for (const student of honest.filter(({ isLoaded }) => isLoaded)) {
-      const [thing, { yjs }] = [things.find(({ tone }) => tone === tones[student.id]), stateOf(student).replicas];
-      if (thing && yjs && thing.by !== hostile.student.id) expect(yjs).toContain(thing.id);
+      const [thing, edits] = [things.find(({ tone }) => tone === tones[student.id]), editsAt(student)];
+      if (thing && edits && thing.by !== hostile.student.id) expect(edits).toContain(thing.id);
     }
     if (panel?.kind === 'spread') expect(panel.holderCount).toBe(Object.keys(tones).length);
-    if (panel?.kind === 'vectors' && panel.things.every(({ id }) => additions.has(id))) {
+    if (panel?.kind === 'vectors' && panel.things.every(({ id }) => moves.has(id))) {
       const [first, second] = panel.things;
-      const isOrdered = additions.get(second.id)!.seen.includes(first.id);
+      const isOrdered = moves.get(second.id)!.seen.includes(first.id);
       expect(live.sentence).toContain(isOrdered ? 'happened before' : 'concurrent');
     }
     if (panel?.kind === 'sides') checkSides(panel);
@@ -142,37 +142,28 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 the monkey plays the live class with $size,
   /** No side is said to have a thing that none of its nodes has. */
   function checkSides({ sides }: SidesPanel): void {
     if (live.sentence.includes('partitions')) expect(numbersInSentence()).toEqual([pictures.at(-1)!.sides.length]);
-    for (const { ids, newest } of sides) {
-      const replicas = ids.map((id) => stateOf(live.studentOf(id)).replicas.yjs);
-      if (ids.includes(hostile.student.id) || replicas.includes(null)) continue;
-      expect(replicas.flat()).toEqual(expect.arrayContaining(newest.map(({ id }) => id)));
+    for (const { ids, things } of sides) {
+      const logs = ids.map((id) => live.studentOf(id).content.node.board?.records);
+      if (ids.includes(hostile.student.id) || logs.includes(undefined) || things === null) continue;
+      const names = logs.flatMap((log) => log!.map(({ edit: { action } }) => 'item' in action && action.item));
+      expect([...SHARED_THINGS, ...names]).toEqual(expect.arrayContaining(things.map(({ name }) => name)));
     }
   }
 
-  /** Last write wins has one author's list, and the newest loss has the cause that the class has really had. */
-  function checkReplicas({ replicas: { lww } }: ReplicasPanel): void {
-    const { conflict } = live.view;
-    if (!lww?.newest.length || lww.newest.some(({ id }) => !additions.has(id))) return;
-    expect(live.sentence).toContain(lww.counts.lost === 0 ? 'lost nothing' : `lost ${lww.counts.lost} thing`);
-    const isShown = (list: readonly string[]) =>
-      list.length === lww.counts.kept && lww.newest.every(({ id, fate }) => list.includes(id) === (fate === 'kept'));
-    expect([...additions.values()].some(({ list }) => isShown(list))).toBe(true);
-    if (conflict === undefined) return expect(lww.counts.lost).toBe(0);
-
-    const [lost, won] = [additions.get(conflict.loser.id)!, additions.get(conflict.winner.id)!];
-    const causeBetween = (from: Milliseconds, to: Milliseconds) => {
-      const gaps = pictures
-        .filter(({ at }) => from <= at && at <= to)
-        .map(({ sides }) => {
-          const [one, other] = [conflict.loser, conflict.winner].map(({ by }) => sides.find((ids) => ids.includes(by)));
-          return !one || !other ? 'away' : one === other ? 'hops' : 'partition';
-        });
-      return (['partition', 'away'] as const).find((gap) => gaps.includes(gap)) ?? 'hops';
-    };
-    // A fault that begins or ends just as a thing is added may count or not.
-    const causes = [-DRAWING_MS, DRAWING_MS].map((margin) => causeBetween(lost.at - margin, won.at + margin));
-    expect(lost.at > won.at ? ['clock'] : causes).toContain(conflict.cause);
-    expect(live.sentence).toContain(CAUSE_WORDS[conflict.cause]);
+  /** Last write wins has one author's list, and a partition is only blamed if one has lain between the two. */
+  function checkReplicas({ replicas: [lww] }: ReplicasPanel): void {
+    const things = lww!.list?.present.map(({ thing }) => thing);
+    const hasLiarWritten = honest.some(
+      (student) => student.isLoaded && stateOf(student).vector[hostile.student.id as never],
+    );
+    if (!things || hasLiarWritten) return;
+    expect([SHARED_THINGS, ...[...moves.values()].map(({ list }) => list)]).toContainEqual(things);
+    const { loser, winner, cause } = live.view.conflict ?? {};
+    if (cause !== 'partition') return;
+    const lostAt = [...moves.values()].find(({ by }) => by === loser)!.at;
+    const sideOf = (sides: (typeof pictures)[number]['sides'], id = loser) => sides.find((ids) => ids.includes(id!));
+    const since = pictures.filter(({ at }) => at >= lostAt - DRAWING_MS);
+    expect(since.some(({ sides }) => sideOf(sides, loser) !== sideOf(sides, winner))).toBe(true);
   }
 
   /** A camp only has nodes that have backed its head, and the sentence has no number but the camps'. */
@@ -201,10 +192,17 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 the monkey plays the live class with $size,
   const onNeighbour = (act: (student: Student, neighbour: NodeId) => unknown) =>
     byStudent((student) => stateOf(student).neighbours.length > 0 && act(student, oneOf(stateOf(student).neighbours)));
   const adds = byStudent((student) =>
-    student.act(({ netsplit }) => {
-      const { yjs } = stateOf(student).replicas;
-      const id = netsplit.live.add() as string;
-      additions.set(id, { at: world.now, seen: yjs!, list: stateOf(student).replicas.lww! });
+    student.act(({ netsplit, node }) => {
+      const seen = editsAt(student);
+      if (!seen || !mayMove(student, room)) return;
+      if (random.next() < 0.3) void netsplit.live.move(oneOf(SHARED_THINGS));
+      else void netsplit.live[node.live!.list.thing!.isOn ? 'remove' : 'add']();
+      moves.set(editsAt(student)!.at(-1)!, {
+        by: student.id,
+        at: world.now,
+        seen,
+        list: stateOf(student).replicas.lww!,
+      });
     }),
   );
   const actions: readonly (() => unknown)[] = [
@@ -251,15 +249,20 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 the monkey plays the live class with $size,
   );
   expect(crossings.filter((crossing) => !isDrawn(crossing)).slice(0, 5)).toEqual([]);
 
-  await live.converges([...additions.keys()], honest);
+  await room.until('every move', () =>
+    honest.every((student) => [...moves.keys()].every((id) => editsAt(student)?.includes(id))),
+  );
+  await live.converges(
+    honest.flatMap(({ id, content }) => (content.node.live!.list.thing!.isOn ? id : [])),
+    honest,
+  );
   await room.pass(5_000);
   const { replicas } = stateOf(honest[0]!);
   const { panel } = live.view;
   if (panel?.kind !== 'replicas') throw new Error(`The projector says: ${live.sentence}`);
-  for (const engine of LIST_ENGINES) expect(panel.replicas[engine]?.counts.kept).toBe(replicas[engine]!.length);
-  expect(panel).toMatchObject({ upToDateCount: honest.length, nodeCount: honest.length });
-  const lostCount = replicas.yjs!.length - replicas.lww!.length;
-  expect(live.sentence).toMatch(lostCount === 0 ? 'lost nothing' : new RegExp(`lost ${lostCount} thing`));
+  for (const { engine, list } of panel.replicas)
+    expect(list!.present.map(({ thing }) => thing)).toEqual(replicas[engine]);
+  expect(panel).toMatchObject({ behindCount: 0, nodeCount: honest.length });
 
   await live.look('leader');
   const leader = await live.leaderAmong(honest);

@@ -82,7 +82,7 @@ test('lists and texts that follow each other, across a split and a reload, break
     ),
   );
   expect([...broken.keys()], log.join('\n')).toEqual([]);
-  expect(log.join('\n')).toMatch(/adds to the text.*adds to the list.*adds to the text/s);
+  expect(log.join('\n')).toMatch(/edits the text.*edits the list.*edits the text/s);
 });
 
 test.for(Object.keys(SEQUENCES))('%s breaks no invariant', async (story) => {

@@ -5,9 +5,9 @@ import type { EventBody } from '#src/node/trace/event.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
 import type { WireBatch } from '#src/protocols/gossip/messages.ts';
-import { appending } from '#src/protocols/board/shared-list.ts';
-import { OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
-import { YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
+import { actionOf } from '#src/protocols/list/moves.ts';
+import { SharedList } from '#src/protocols/list/shared-list.ts';
+import { YjsList } from '#src/protocols/list/yjs-list.ts';
 
 /**
  * A bare peer's real board in the live class, so the teacher's page gets real reports and signed edits. To spare the
@@ -48,9 +48,10 @@ export class BareBoard {
 
   add(): WireBatch {
     const board = this.#board;
-    board.useEngines([OUR_ENGINES_BY_NAME.lww, (context) => new YjsEngine(context)]);
-    this.#node.step(() => board.edit(appending('tent')));
-    board.useEngines([]);
+    const list = new SharedList(board.records, board.self);
+    list.useLibraries((name) => (name === 'yjs' ? (self) => new YjsList(self) : undefined));
+    while (!list.catchUp());
+    this.#node.step(() => board.edit(actionOf({ kind: 'on', name: 'tent' }), undefined, (edit) => list.write(edit)));
     return board.gossip.log.at(-1)!.wire;
   }
 

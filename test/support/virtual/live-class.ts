@@ -1,9 +1,11 @@
-import type { NodeId } from '#src/node/vocabulary.ts';
+import type { Random } from '#src/node/runtime/random.ts';
+import type { Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { LiveChange } from '#src/lesson/lead/press.ts';
 import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
-import { LIST_ENGINES, type ListEngine } from '#src/protocols/board/shared-list.ts';
+import { MOVE_EVERY_MS } from '#src/protocols/list/moves.ts';
+import { SHARED_THINGS } from '#src/protocols/list/things.ts';
 import { TEXT_KEY } from '#src/protocols/board/shared-text.ts';
-import type { Lens, Shared } from '#src/room/live/live-class.ts';
+import { type Lens, LIST_ENGINES, type ListEngine, type Shared } from '#src/room/live/live-class.ts';
 import { textOf } from '#src/room/slides/words.ts';
 import type { Student, VirtualClass } from './virtual-class.ts';
 
@@ -95,6 +97,41 @@ export class VirtualLiveClass {
     return this.room.until('one leader', () => students.find(isLeader), 300_000);
   }
 
+  /** Makes a student's next move as soon as their phone allows it, and returns its thing's id. */
+  async move(student: Student, move: (live: LiveConsole) => string | Promise<string>): Promise<string> {
+    await this.room.until('the end of the wait', () => mayMove(student, this.room));
+    return student.act(({ netsplit }) => move(netsplit.live));
+  }
+
+  /**
+   * Has all students tap at random until the returned function is called. A calm one makes a move about every twenty
+   * seconds, an eager one within two seconds of being allowed to, and a relentless one at once. In the second round, every other move is to the front.
+   */
+  keepTapping(pace: 'calm' | 'eager' | 'relentless', random: Random, students = this.room.students): () => void {
+    let isOn = true;
+    const pauseMs = (): Milliseconds =>
+      pace === 'calm' ? -15_000 * Math.log(1 - random.next()) : (pace === 'eager' ? 2_000 : 500) * random.next();
+    const tapLater = (student: Student, afterMs: Milliseconds) =>
+      student.page.after(afterMs + pauseMs(), () => {
+        if (!isOn) return;
+        const { node, session } = student.content;
+        if (node.choices.live?.mayMove && random.next() < 0.5)
+          session.moveThing('front', SHARED_THINGS[random.below(SHARED_THINGS.length)]);
+        else session.moveThing(node.live!.list.thing?.isOn ? 'off' : 'on');
+        tapLater(student, MOVE_EVERY_MS);
+      });
+    for (const student of students) tapLater(student, pace === 'calm' ? 0 : MOVE_EVERY_MS * random.next());
+    return () => void (isOn = false);
+  }
+
+  /** Waits until all phones have the same edits, and the projector has had time to draw those. */
+  async comesToRest(): Promise<void> {
+    const countOf = ({ content }: Student) => content.node.board!.records.length;
+    await this.room.pass(1_000);
+    await this.room.until('the same edits', () => new Set(this.room.students.map(countOf)).size === 1);
+    await this.room.pass(5_000);
+  }
+
   /** Waits until these phones' replicas agree, engine by engine, and both libraries have all of these things. */
   async converges(things: readonly string[], students: readonly Student[] = this.room.students): Promise<void> {
     await this.room.until('equal replicas', () => {
@@ -109,7 +146,12 @@ export class VirtualLiveClass {
 
 export const stateOf = (student: Student) => student.content.netsplit.live.state();
 
-export const add = (student: Student, thing?: string) => student.act(({ netsplit }) => netsplit.live.add(thing));
+type LiveConsole = Student['content']['netsplit']['live'];
+
+export const mayMove = ({ content }: Student, { world }: VirtualClass): boolean =>
+  content.node.live!.list.nextMoveAt <= world.trueTime;
+
+export const add = (student: Student) => student.act(({ netsplit }) => netsplit.live.add());
 
 export const textAt = ({ content }: Student, engine: 'yjs' | 'lww' = 'yjs'): string =>
   content.node.board!.engine(engine)!.engine.value().text.get(TEXT_KEY) ?? '';

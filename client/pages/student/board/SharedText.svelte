@@ -16,8 +16,10 @@
     /** A new object means that the board has changed. */
     board: OpenBoard;
     actions: BoardActions;
+    /** The teacher has stopped all hands. */
+    isReadOnly?: boolean;
   }
-  const { textKey, label, caption = '', board, actions }: Props = $props();
+  const { textKey, label, caption = '', board, actions, isReadOnly = false }: Props = $props();
   const edition = $derived(board.edition);
 
   let textarea: HTMLTextAreaElement;
@@ -50,7 +52,7 @@
   /** The browser forgets its undo history whenever others' words come in, so the editor keeps its own. */
   function undoOrRedo(event: Event, direction: 'undo' | 'redo'): void {
     event.preventDefault();
-    editor?.[direction]();
+    if (!isReadOnly) editor?.[direction]();
   }
 
   function onKeydown(event: KeyboardEvent): void {
@@ -77,6 +79,7 @@
   aria-invalid={refusal !== null}
   placeholder="Write something…"
   spellcheck="false"
+  readonly={isReadOnly}
   onkeydown={onKeydown}
   onbeforeinput={onBeforeInput}
   oninput={() => editor?.onInput()}
@@ -89,7 +92,7 @@
       ? `This is only the beginning. The text has ${omittedCount.toLocaleString('en')} more letters.`
       : caption}
   </p>
-  <Button look="plain" disabled={!editor?.canUndo} onclick={undoByButton}>Undo</Button>
+  <Button look="plain" disabled={isReadOnly || !editor?.canUndo} onclick={undoByButton}>Undo</Button>
 </div>
 {#if refusal !== null}<p class="small alarm" role="alert">{refusal}</p>{/if}
 

@@ -8,7 +8,7 @@
   import OfferCrdt from './OfferCrdt.svelte';
 
   /** This node's replica of the live class's text, to type in. */
-  const props: { studentNode: StudentNode } = $props();
+  const props: { studentNode: StudentNode; isReadOnly: boolean } = $props();
   const session = untrack(() => new BoardSession(props.studentNode));
   $effect(() => untrack(() => session.start()));
 </script>
@@ -22,6 +22,7 @@
       caption="Yjs, a CRDT library, merges it."
       board={session.state}
       actions={session}
+      isReadOnly={props.isReadOnly}
     />
   {/key}
   <OfferCrdt studentNode={props.studentNode} />

@@ -12,11 +12,12 @@
   import Marks from '../../../views/slides/Marks.svelte';
   import type { Selection } from '../../../views/stage/stage-state.svelte.ts';
   import { classMarks, type NodeAndLinkFaults } from './class-marks.ts';
-  import { CLASS_FRAME, Grid, middleWireOf } from './grid.ts';
+  import { type CLASS_FRAME, Grid, middleWireOf } from './grid.ts';
 
   /** The live class's picture. A click on a face pulls its plug, one on a link cuts or slows it, and a line across links is a wall. */
   interface Props {
     view: LiveView;
+    frame: typeof CLASS_FRAME;
     cast: Cast;
     nodes: readonly ObservedNode[];
     faults: NodeAndLinkFaults;
@@ -29,12 +30,12 @@
       readonly onchange: (change: LiveChange) => void;
     } | null;
   }
-  const { view, cast, nodes, faults, controls }: Props = $props();
+  const { view, frame, cast, nodes, faults, controls }: Props = $props();
   const { fault = 'cuts', selection = null } = $derived(controls ?? { fault: undefined, selection: undefined });
   const onchange = (change: LiveChange) => controls?.onchange(change);
   const { activity } = $derived(view);
   const { seats } = $derived(activity);
-  const grid = $derived(new Grid(seats));
+  const grid = $derived(new Grid(seats, frame));
   const wires = $derived(wiresOf(seats.length));
   const marks = $derived(classMarks(view, grid, cast, nodes, faults));
   const nameAt = (seat: number) => nameIn(cast, seats[seat]!.id);
@@ -46,10 +47,10 @@
 
   function pointOf({ clientX, clientY, currentTarget }: PointerEvent & { currentTarget: SVGSVGElement }): Point {
     const { left, top, width, height } = currentTarget.getBoundingClientRect();
-    const scale = Math.min(width / CLASS_FRAME.width, height / CLASS_FRAME.height);
+    const scale = Math.min(width / frame.width, height / frame.height);
     return {
-      x: (clientX - left - width / 2) / scale + CLASS_FRAME.width / 2,
-      y: (clientY - top - height / 2) / scale + CLASS_FRAME.height / 2,
+      x: (clientX - left - width / 2) / scale + frame.width / 2,
+      y: (clientY - top - height / 2) / scale + frame.height / 2,
     };
   }
 
@@ -106,7 +107,7 @@
 {/snippet}
 
 <svg
-  viewBox="0 0 {CLASS_FRAME.width} {CLASS_FRAME.height}"
+  viewBox="0 0 {frame.width} {frame.height}"
   role="group"
   aria-label="The nodes and their links"
   onpointerdown={(event) => (stroke = event.button === 0 ? [pointOf(event)] : [])}

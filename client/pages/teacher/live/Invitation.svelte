@@ -10,7 +10,7 @@
 </script>
 
 <p class="flex-row">
-  <span>Your turn: break it! Cut links, pull plugs, add things, and mend it again.</span>
+  <span>Your turn: break it! Cut links, pull plugs, keep editing, and mend it again.</span>
   <span role="timer">{leftMs > 0 ? formatElapsed(leftMs, 1_000) : 'Time’s up'}</span>
 </p>
 

@@ -29,7 +29,13 @@
   const pageState = $derived(page?.pageState);
   let fault = $state<'cuts' | 'slow'>('cuts');
   const onchange = (change: LiveChange) => void actions.press({ do: 'change live class', change });
-  const controls = $derived({ fault, onchange, selection: pageState?.isLookingCloser ? pageState.selection : null });
+  /** Under ‘Merge’, the list's menus take the place of that choice. */
+  const isList = $derived(activity.lens === 'merge' && activity.shares === 'list');
+  const controls = $derived({
+    fault: isList ? ('cuts' as const) : fault,
+    onchange,
+    selection: pageState?.isLookingCloser ? pageState.selection : null,
+  });
 
   const note = $derived.by(() => {
     const { hidden, raft } = roomState.choices;
@@ -44,7 +50,7 @@
 
 <LiveSlide {view} {nodes} faults={roomState} {nameOf} {note} {controls} {areToolsFadedOut}>
   {#snippet alert()}
-    {#if activity.studentsUntil !== undefined}<Invitation endsAt={activity.studentsUntil} />{/if}
+    {#if activity.studentsUntil !== undefined && !activity.paused}<Invitation endsAt={activity.studentsUntil} />{/if}
     {#if page && activity.shares === 'text'}
       <LazyComponent
         what="the notices of erasures"

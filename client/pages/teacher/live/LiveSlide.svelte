@@ -1,15 +1,19 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
   import { counted } from '#src/lesson/lab-kit/wording.ts';
-  import { type LiveView, SHARED_WORDS } from '#src/lesson/observer/live/live-view.ts';
+  import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
   import type { ObservedNode } from '#src/lesson/observer/observed.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
+  import { LIST_ENGINE_NAMES } from '#src/room/live/live-class.ts';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
+  import { shortName } from '../../../views/slides/layout/pieces.ts';
   import Marks from '../../../views/slides/Marks.svelte';
   import Sentence from '../../../views/slides/Sentence.svelte';
   import type { NodeAndLinkFaults } from './class-marks.ts';
   import ClassPicture from './ClassPicture.svelte';
-  import { describeLivePanel, PANEL_FRAME, panelMarks } from './panel-marks.ts';
+  import { CLASS_FRAME, SMALL_CLASS_FRAME } from './grid.ts';
+  import { LEGEND_FRAME, legendMarks, WHY_FRAME } from './list-marks.ts';
+  import { describeLivePanel, panelFrameOf, panelMarks } from './panel-marks.ts';
 
   /** The live class, on the projector or in a replay: one sentence, the class, the lens's panel, and a line of notes. */
   interface Props {
@@ -33,13 +37,28 @@
     activity.seats.map(({ id }) => nodes.find((node) => node.id === id) ?? { id, name: nameOf(id) ?? 'Somebody' }),
   );
   const isLookingCloser = $derived(Boolean(controls?.selection));
+  const frame = $derived(panelFrameOf(view));
+  /** The teacher who looks closer needs the class, so it stays large then. */
+  const layout = $derived.by(() => {
+    if (isLookingCloser) return 'class';
+    return frame === WHY_FRAME ? 'why' : panel?.kind === 'replicas' ? 'lists' : 'class';
+  });
 
   const networkNote = $derived.by(() => {
     if (note !== '') return note;
+    if (panel?.kind === 'writes')
+      return panel.isLatest
+        ? 'All replicas compare the same timestamps, so they agree.'
+        : 'The class has written newer lists since, and the same rule chose among those.';
+    if (panel?.kind === 'copies')
+      return `Deleted items stay, as tombstones. ${LIST_ENGINE_NAMES[panel.library]} has ${panel.tombstoneCount} of them.`;
     if (view.conflict) {
-      const { winner, partitions } = view.conflict;
-      const won = `${nameOf(winner.by) ?? 'Somebody'}’s list had the later timestamp, so it won.`;
-      return partitions.length > 0 ? `Dashed: the healed partition. ${won}` : won;
+      const [loser, winner] = [view.conflict.loser, view.conflict.winner].map((id) => shortName(cast, id));
+      return {
+        concurrency: `${winner} hadn’t got ${loser}’s edit, and had the later timestamp.`,
+        partition: `The partition (dashed) kept ${loser}’s edit from ${winner}.`,
+        clock: `${loser} wrote last, but ${winner}’s clock showed a later time.`,
+      }[view.conflict.cause];
     }
     const asleepCount = activity.seats.filter(({ state }) => state === 'asleep').length;
     if (asleepCount > 0)
@@ -50,27 +69,36 @@
     if (Object.keys(view.timers ?? {}).length > 0) return 'A pink ring is an election timeout running out.';
     if (view.markedVoters?.length) return 'Only those with a tick vote.';
     if (panel?.kind === 'election') return 'A quorum is more than half of the voters.';
-    if (panel?.kind === 'vectors')
-      return `A node has the colour of the ${SHARED_WORDS[activity.shares].unit} that it got first.`;
-    if (panel?.kind === 'sides' && panel.sides.length === 2) return 'Grey things are on both sides.';
+    if (panel?.kind === 'vectors') return 'A node has the colour of the edit that it got first.';
+    if (panel?.kind === 'sides') return 'In colour: put on or moved since the split.';
+    if (panel?.kind === 'copies') return `An id is ${panel.library === 'yjs' ? 'client:clock' : 'counter@actor'}.`;
     if (panel?.kind === 'texts')
       return panel.rivals.length > 0 ? 'Each side’s new words have its colour.' : 'A colour is an author.';
     if (panel?.kind !== 'replicas') return '';
-    const { upToDateCount, nodeCount } = panel;
-    return upToDateCount === nodeCount
-      ? `Converged: ${nodeCount} nodes have these lists.`
-      : `Converging: ${upToDateCount} of ${nodeCount} nodes have these lists.`;
+    const { behindCount, nodeCount } = panel;
+    return behindCount === 0
+      ? `Each engine’s ${nodeCount} replicas agree.`
+      : `${behindCount} of ${nodeCount} nodes ${behindCount === 1 ? 'is' : 'are'} still behind.`;
   });
 </script>
 
-<section class={['slide pictured', { closer: isLookingCloser }]} aria-label="The live class">
+<section class={['slide pictured', layout, { closer: isLookingCloser }]} aria-label="The live class">
   <h2 data-testid="live-sentence"><Sentence words={view.says} {cast} /></h2>
   {#if panel?.kind === 'texts' && !isLookingCloser}
     <LazyComponent what="the texts" from={() => import('./text/TextReplicas.svelte')} props={{ panel, cast, nameOf }} />
   {:else}
-    <ClassPicture {view} {cast} {nodes} {faults} {controls} />
+    {#if layout === 'class'}
+      <ClassPicture {view} frame={CLASS_FRAME} {cast} {nodes} {faults} {controls} />
+    {:else if panel?.kind === 'replicas'}
+      <div class="beside">
+        <ClassPicture {view} frame={SMALL_CLASS_FRAME} {cast} {nodes} {faults} {controls} />
+        <svg viewBox="0 0 {LEGEND_FRAME.width} {LEGEND_FRAME.height}" aria-hidden="true">
+          <Marks marks={legendMarks(panel)} />
+        </svg>
+      </div>
+    {/if}
     {#if panel?.kind !== 'texts'}
-      <svg viewBox="0 0 {PANEL_FRAME.width} {PANEL_FRAME.height}" role="img" aria-label={describeLivePanel(view)}>
+      <svg viewBox="0 0 {frame.width} {frame.height}" role="img" aria-label={describeLivePanel(view)}>
         <Marks marks={panelMarks(view, cast)} />
       </svg>
     {/if}
@@ -80,6 +108,7 @@
     <div class="foot">
       {#if areToolsFadedOut}<p class="flex-row muted">
           <span class="truncate">{networkNote}</span><span>{lensNote}</span>
+          {#if activity.paused}<b>Paused</b>{/if}
         </p>{/if}
       {#if tools}<div class="tool">{@render tools()}</div>{/if}
     </div>
@@ -93,6 +122,22 @@
     align-items: center;
     gap: var(--gap-1) var(--gap-3);
     padding-top: var(--gap-2);
+  }
+
+  section.lists {
+    grid-template-columns: minmax(0, 340fr) minmax(0, 848fr);
+  }
+
+  section.why {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  .beside {
+    display: grid;
+    grid-template-rows: minmax(0, 230fr) minmax(0, 278fr);
+    gap: var(--gap-2);
+    max-height: 100%;
+    aspect-ratio: 340 / 516;
   }
 
   /* The diagram and the selection's panel need some of the room. */
@@ -123,6 +168,7 @@
   /* The notes and the tools take turns in one place, so no face moves when the pointer does. */
   .foot {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     align-items: center;
     min-height: 40px;
   }
@@ -131,8 +177,17 @@
     grid-area: 1 / 1;
   }
 
+  .truncate {
+    flex: 1;
+  }
+
+  b {
+    padding-inline: var(--gap-2);
+    border: 2px solid;
+    border-radius: var(--radius);
+  }
+
   p {
-    justify-content: space-between;
     font-size: 23px;
     white-space: nowrap;
   }

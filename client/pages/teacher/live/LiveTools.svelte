@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { LiveChange } from '#src/lesson/lead/press.ts';
   import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
-  import { SHARED } from '#src/room/live/live-class.ts';
+  import { enginesOf, LIST_ENGINE_NAMES, type LiveSettings, SHARED } from '#src/room/live/live-class.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
@@ -23,7 +23,8 @@
   let { view, snapshot, actions, pageState, fault = $bindable(), onchange }: Props = $props();
   const { activity, panel } = $derived(view);
   const offline = $derived(snapshot.server !== 'connected');
-  const shares = $derived(activity.shares);
+  const { shares, paused } = $derived(activity);
+  const set = (settings: LiveSettings) => onchange({ do: 'set', settings });
   let nextShares = $derived(shares);
 
   const HOP_TIMES_MS = [0, 100, 200, 400, 1_000, 2_000];
@@ -33,6 +34,13 @@
 <div class={['flex-row wrap', { spread: !pageState?.isLookingCloser }]} role="group" aria-label="The network">
   <Button title="Or draw a wall across the links" onclick={() => onchange({ do: 'split' })}>Split</Button>
   <Button title="Also undoes what students have broken (H)" onclick={() => onchange({ do: 'heal' })}>Heal</Button>
+  <Button
+    title="Stop all hands: phones say ‘Look at the projector’, and the nodes run on (S)"
+    aria-pressed={paused}
+    onclick={() => set({ paused: !paused })}
+  >
+    Stop
+  </Button>
   {#if pageState}
     <Button
       title="One node or link: its faults, beliefs and messages (V)"
@@ -45,16 +53,29 @@
   {#if pageState?.isLookingCloser}
     <PresetMenu networkTools={pageState.networkTools} {offline} hasWalls={false} />
   {:else}
-    {#if panel?.kind !== 'texts'}
+    {#if activity.lens === 'merge' && shares === 'list'}
+      <select
+        aria-label="The round"
+        title="In round 2, students may also move things to the front"
+        bind:value={() => activity.mayMove, (mayMove) => set({ mayMove })}
+      >
+        <option value={false}>Round 1</option>
+        <option value={true}>Round 2</option>
+      </select>
+      <select aria-label="Why?" bind:value={() => activity.why, (why) => set({ why, paused: paused || why !== null })}>
+        <option value={null}>{activity.why === null ? 'Why?' : 'The lists'}</option>
+        {#each enginesOf(activity) as engine (engine)}<option value={engine}>{LIST_ENGINE_NAMES[engine]}</option>{/each}
+      </select>
+    {:else if panel?.kind !== 'texts'}
       <div class="flex-row">
-        <span class="muted">Click a face, or a link to</span>
+        <span class="muted">Click a link to</span>
         <Button aria-pressed={fault === 'cuts'} onclick={() => (fault = 'cuts')}>Cut</Button>
         <Button aria-pressed={fault === 'slow'} onclick={() => (fault = 'slow')}>Slow</Button>
       </div>
     {/if}
     <label class="flex-row">
       A hop takes
-      <select bind:value={() => activity.hopMs, (hopMs) => onchange({ do: 'set', settings: { hopMs } })}>
+      <select bind:value={() => activity.hopMs, (hopMs) => set({ hopMs })}>
         {#each hopTimesMs as ms (ms)}<option value={ms}>{ms === 0 ? 'no delay' : `${ms / 1_000} s`}</option>{/each}
       </select>
     </label>
@@ -73,7 +94,7 @@
         label="New list or text"
         question=""
         confirm="Begin it"
-        onconfirm={() => onchange({ do: 'set', settings: { shares: nextShares } })}
+        onconfirm={() => set({ shares: nextShares })}
       >
         <select aria-label="What the class shares" bind:value={nextShares}>
           {#each SHARED as name (name)}<option value={name}>An empty {name}</option>{/each}

@@ -20,7 +20,7 @@ import {
   textPiece,
 } from '../../../views/slides/layout/pieces.ts';
 import { conditionWords, ruleWords } from '../../../views/words/rule-words.ts';
-import { along, CLASS_FRAME, type Grid, middleWireOf, SLEEPER_SCALE } from './grid.ts';
+import { along, type Grid, middleWireOf, SLEEPER_SCALE } from './grid.ts';
 
 /** The faults that are set under ‘Look closer’. */
 export type NodeAndLinkFaults = Pick<RoomState, 'rules' | 'conditions'>;
@@ -43,7 +43,7 @@ export function classMarks(
   return [
     {
       kind: 'box',
-      box: { left: 0, top: 0, right: CLASS_FRAME.width, bottom: CLASS_FRAME.height },
+      box: { left: 0, top: 0, right: grid.frame.width, bottom: grid.frame.height },
       radius: 16,
       fill: 'panel',
     },
@@ -79,7 +79,6 @@ export function classMarks(
       return tilePiece(hop.carries, 0.9 * radius).at(along(exit, other, (other.y > exit.y ? 0.55 : 0.2) * radius));
     }),
     ...activity.seats.flatMap((_, seat) => electionMarks(view, seat, grid)),
-    ...winnerMarks(view, grid),
     ...held.flatMap((thing) => {
       const seat = seatOf.get(thing.by);
       if (seat === undefined) return [];
@@ -111,16 +110,7 @@ function healedMarks({ activity: { seats }, conflict }: LiveView, grid: Grid): M
     ([a, b]) => Math.min(sideOf(a), sideOf(b)) >= 0 && sideOf(a) !== sideOf(b),
   );
   const d = borders.map((each) => pathThrough(grid.borderOf(each))).join('');
-  return d === '' ? [] : [{ kind: 'path', d, stroke: 'bad', strokeWidth: 5, isDashed: true }];
-}
-
-/** A clock marks the author of the list that had the later timestamp. */
-function winnerMarks({ activity: { seats }, conflict }: LiveView, grid: Grid): Mark[] {
-  const seat = seats.findIndex(({ id }) => id === conflict?.winner.by);
-  if (seat === -1) return [];
-  const [{ x, y }, { radius }] = [grid.centreOf(seat), grid];
-  const clock = roundSign('clock', 'paper', { fill: 'text' }, Math.min(Math.max(1.1 * radius, 26), 50));
-  return clock.at({ x: x - 1.1 * radius, y: y - 0.85 * radius });
+  return d === '' ? [] : [{ kind: 'path', d, stroke: 'text', strokeWidth: 3, isDashed: true }];
 }
 
 /** A link that isn't open keeps a stub at each end that is plugged in. */

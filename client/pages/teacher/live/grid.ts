@@ -4,9 +4,12 @@ import { distance, type Point } from '../../../views/marks/geometry.ts';
 import { trackBetween } from '../../../views/slides/layout/arrows.ts';
 import { LINE_PX } from '../../../views/slides/layout/pieces.ts';
 
-/** Where the live class's seats and wires are on the projector. It depends on the number of seats alone, so no lens moves a face. */
+/** Where the live class's seats and wires are on the projector. It depends on the number of seats and the frame alone. */
 
 export const CLASS_FRAME = { width: 836, height: 516 };
+
+/** Beside the three lists, the class is small. */
+export const SMALL_CLASS_FRAME = { width: 340, height: 230 };
 
 /** A handful of nodes don't drift further apart than this. */
 const MAX_CELL_PX = 240;
@@ -18,6 +21,7 @@ const MIN_CELL_FOR_NAMES_PX = 100;
 export const SLEEPER_SCALE = 0.62;
 
 export class Grid {
+  readonly frame: typeof CLASS_FRAME;
   readonly cell: { readonly width: number; readonly height: number };
   readonly radius: number;
   /** The height of a name below its face. It's 0 in a hall. */
@@ -25,20 +29,21 @@ export class Grid {
   readonly #seats: LiveClass['seats'];
   readonly #centres: readonly Point[];
 
-  constructor(seats: LiveClass['seats']) {
+  constructor(seats: LiveClass['seats'], frame = CLASS_FRAME) {
+    this.frame = frame;
     const rows = rowsOf(seats.length);
     const [columnCount, rowCount] = [rows[0]?.length ?? 1, rows.length || 1];
-    const width = Math.min(MAX_CELL_PX, (CLASS_FRAME.width - 8) / columnCount);
-    const height = Math.min(MAX_CELL_PX, (CLASS_FRAME.height - 8) / rowCount);
+    const width = Math.min(MAX_CELL_PX, (frame.width - 8) / columnCount);
+    const height = Math.min(MAX_CELL_PX, (frame.height - 8) / rowCount);
     this.cell = { width, height };
     this.namePx = Math.min(width, height) >= MIN_CELL_FOR_NAMES_PX ? LINE_PX - 2 : 0;
-    this.radius = Math.round(Math.min(width, height) * (this.namePx > 0 ? 0.235 : 0.28));
+    this.radius = Math.round(Math.min(width, height) * (this.namePx > 0 ? 0.235 : frame === CLASS_FRAME ? 0.28 : 0.36));
     this.#seats = seats;
     this.#centres = seats.map((_, seat) => {
       const { column, row } = placeOf(seat);
       return {
-        x: CLASS_FRAME.width / 2 + (column - (columnCount - 1) / 2) * width,
-        y: CLASS_FRAME.height / 2 + (row - (rowCount - 1) / 2) * height - this.namePx / 2,
+        x: frame.width / 2 + (column - (columnCount - 1) / 2) * width,
+        y: frame.height / 2 + (row - (rowCount - 1) / 2) * height - this.namePx / 2,
       };
     });
   }

@@ -2,32 +2,36 @@ import {
   type Camp,
   type ElectionPanel,
   type LiveView,
-  type ReplicasPanel,
-  type ShownThing,
   type SidesPanel,
   type SpreadPanel,
   type VectorsPanel,
-  SHARED_WORDS,
+  nounOf,
 } from '#src/lesson/observer/live/live-view.ts';
 import { counted } from '#src/lesson/lab-kit/wording.ts';
-import { LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
 import type { Cast } from '#src/room/slides/words.ts';
-import { LIST_ENGINE_WORDS, tilePiece, verdictOf } from '../../../views/live/tiles.ts';
+import { tilePiece, tileRows, tileStepFor } from '../../../views/live/tiles.ts';
 import { pathThrough } from '../../../views/slides/layout/arrows.ts';
 import type { Ink, Mark } from '../../../views/slides/layout/marks.ts';
 import { facePiece, namePiece, type Piece, signPiece } from '../../../views/slides/layout/pieces.ts';
 import { CLASS_FRAME } from './grid.ts';
+import { copiesMarks, describeListPanel, LISTS_FRAME, replicaMarks, WHY_FRAME, writesMarks } from './list-marks.ts';
+import { text } from './text-marks.ts';
 
 /** Draws a lens's panel, which stands beside the class. */
 
-export const PANEL_FRAME = { width: 352, height: CLASS_FRAME.height };
+const PANEL_FRAME = { width: 352, height: CLASS_FRAME.height };
+
+/** The three lists take most of the class's room, and ‘Why?’ all of it. */
+export function panelFrameOf({ panel }: LiveView) {
+  if (panel?.kind === 'writes' || panel?.kind === 'copies') return WHY_FRAME;
+  return panel?.kind === 'replicas' ? LISTS_FRAME : PANEL_FRAME;
+}
 
 const { width: WIDTH, height: HEIGHT } = PANEL_FRAME;
 const PADDING = 14;
 const CARD_GAP = 8;
 
 export function panelMarks({ panel, activity: { shares } }: LiveView, cast: Cast): Mark[] {
-  const { unit, done } = SHARED_WORDS[shares];
   switch (panel?.kind) {
     case 'texts':
       return [];
@@ -35,34 +39,23 @@ export function panelMarks({ panel, activity: { shares } }: LiveView, cast: Cast
       return [
         card(0, HEIGHT),
         ...text(`The ${shares} is waiting`, WIDTH / 2, HEIGHT / 2 - 15, { ink: 'muted' }),
-        ...text(`for your ${unit}s.`, WIDTH / 2, HEIGHT / 2 + 15, { ink: 'muted' }),
+        ...text('for your edits.', WIDTH / 2, HEIGHT / 2 + 15, { ink: 'muted' }),
       ];
     case 'spread':
-      return spreadMarks(panel, done);
+      return spreadMarks(panel);
     case 'vectors':
-      return vectorMarks(panel, cast, unit);
+      return vectorMarks(panel, cast);
     case 'sides':
       return sideMarks(panel);
     case 'replicas':
       return replicaMarks(panel);
+    case 'writes':
+      return writesMarks(panel, cast);
+    case 'copies':
+      return copiesMarks(panel, cast);
     case 'election':
       return electionMarks(panel, cast);
   }
-}
-
-interface TextLook {
-  readonly ink?: Ink;
-  readonly fontPx?: number;
-  readonly anchor?: 'start' | 'middle' | 'end';
-}
-
-function text(
-  words: string,
-  x: number,
-  y: number,
-  { ink = 'text', fontPx = 24, anchor = 'middle' }: TextLook = {},
-): Mark[] {
-  return [{ kind: 'text', text: words, x, y, ink, fontPx, anchor }];
 }
 
 function card(top: number, height: number, ink?: Ink): Mark {
@@ -71,7 +64,7 @@ function card(top: number, height: number, ink?: Ink): Mark {
 }
 
 /** The nodes that have the thing, over time. A slow link or a partition shows as a plateau. */
-function spreadMarks({ thing, holderCount, nodeCount, arrivalsMs, elapsedMs }: SpreadPanel, done: string): Mark[] {
+function spreadMarks({ thing, holderCount, nodeCount, arrivalsMs, elapsedMs }: SpreadPanel): Mark[] {
   const plot = { left: 26, right: WIDTH - 26, top: 168, bottom: HEIGHT - 52 };
   const seconds = Math.max(5, Math.ceil(elapsedMs / 5_000) * 5);
   const point = (ms: number, count: number) => ({
@@ -96,12 +89,12 @@ function spreadMarks({ thing, holderCount, nodeCount, arrivalsMs, elapsedMs }: S
     { kind: 'path', d: level(nodeCount), stroke: 'faint', isDashed: true },
     { kind: 'path', d: level(0), stroke: 'text' },
     { kind: 'path', d: pathThrough(curve), stroke: 'blue', strokeWidth: 5 },
-    ...text(done, plot.left, plot.bottom + 24, { ink: 'muted', anchor: 'start' }),
+    ...text('made', plot.left, plot.bottom + 24, { ink: 'muted', anchor: 'start' }),
     ...text(`${seconds} s later`, plot.right, plot.bottom + 24, { ink: 'muted', anchor: 'end' }),
   ];
 }
 
-function vectorMarks({ things, rows, otherRowCount, verdict }: VectorsPanel, cast: Cast, unit: string): Mark[] {
+function vectorMarks({ things, rows, otherRowCount, verdict }: VectorsPanel, cast: Cast): Mark[] {
   const columnXs = [184, 300] as const;
   const [top, rowHeight] = [160, 56];
   const bottom = top + rows.length * rowHeight + (otherRowCount > 0 ? 36 : 0);
@@ -122,7 +115,7 @@ function vectorMarks({ things, rows, otherRowCount, verdict }: VectorsPanel, cas
   return [
     card(0, HEIGHT),
     ...text('Vector clocks', WIDTH / 2, 30, { fontPx: 28 }),
-    ...text(`count each node’s ${unit}s`, WIDTH / 2, 62, { ink: 'muted' }),
+    ...text('count each node’s edits', WIDTH / 2, 62, { ink: 'muted' }),
     ...columns,
     ...rows.flatMap(({ id, counts: [a, b] }, index) => [
       ...startingAt(namePiece({ id }, cast, 134)!, PADDING, rowY(index)),
@@ -142,54 +135,16 @@ function vectorMarks({ things, rows, otherRowCount, verdict }: VectorsPanel, cas
 const startingAt = (name: Piece, x: number, y: number): Mark[] =>
   name.at({ x: 0, y }).map((mark) => ({ ...mark, x, anchor: 'start' as const }));
 
-/** The newest things in rows, as large as they fit, after the count of the older ones. */
-function tileMarks(things: readonly ShownThing[], thingCount: number, top: number, height: number): Mark[] {
-  const olderCount = thingCount - things.length;
-  const placeCount = things.length + (olderCount > 0 ? 2 : 0);
-  const stepOf = (perRow: number) => (WIDTH - 2 * PADDING + 4) / perRow;
-  const perRow = [4, 5, 6].find((count) => Math.ceil(placeCount / count) * stepOf(count) <= height) ?? 7;
-  const step = stepOf(perRow);
-  const placeAt = (index: number) => ({
-    x: PADDING - 2 + ((index % perRow) + 0.5) * step,
-    y: top + (Math.floor(index / perRow) + 0.5) * step,
-  });
-  const count = olderCount < 100 ? `${olderCount} older` : `+${olderCount}`;
-  return [
-    ...(olderCount > 0 ? text(count, placeAt(0.5).x, placeAt(0).y, { ink: 'muted', fontPx: 23 }) : []),
-    ...things.flatMap((thing, index) => tilePiece(thing, step - 5).at(placeAt(placeCount - things.length + index))),
-  ];
-}
-
 function sideMarks({ sides }: SidesPanel): Mark[] {
   const height = (HEIGHT + CARD_GAP) / sides.length - CARD_GAP;
-  return sides.flatMap(({ ids, tone, thingCount, newest }, index) => {
+  const box = { width: WIDTH - 2 * PADDING, height: height - 62 };
+  const step = tileStepFor(Math.max(...sides.map(({ things }) => things?.length ?? 1)), box, 80);
+  return sides.flatMap(({ ids, tone, things }, index) => {
     const [top, ink] = [index * (height + CARD_GAP), tone ?? 'muted'] as const;
     return [
       card(top, height, ink),
-      ...text(`The list on ${counted(ids.length, 'node')}`, PADDING, top + 30, { ink, fontPx: 28, anchor: 'start' }),
-      ...tileMarks(newest, thingCount, top + 54, height - 62),
-    ];
-  });
-}
-
-function replicaMarks({ replicas, isAutomergeReplayed }: ReplicasPanel): Mark[] {
-  const height = (HEIGHT + CARD_GAP) / LIST_ENGINES.length - CARD_GAP;
-  return LIST_ENGINES.flatMap((engine, index) => {
-    const [top, replica] = [index * (height + CARD_GAP), replicas[engine]];
-    const { name, kind } = LIST_ENGINE_WORDS[engine];
-    const isReplay = engine === 'automerge' && isAutomergeReplayed;
-    const verdict = replica ? verdictOf(replica) : ({ text: 'not yet', ink: 'muted' } as const);
-    const thingCount = Object.values(replica?.counts ?? {}).reduce((sum: number, count) => sum + count, 0);
-    return [
-      card(top, height, verdict.ink === 'bad' ? 'bad' : undefined),
-      ...text(name, PADDING, top + 24, { fontPx: 27, anchor: 'start' }),
-      ...text(verdict.text, WIDTH - PADDING, top + 24, { ink: verdict.ink, fontPx: 27, anchor: 'end' }),
-      ...text(isReplay ? 'replayed on this page' : kind, PADDING, top + 51, {
-        ink: 'muted',
-        fontPx: 23,
-        anchor: 'start',
-      }),
-      ...tileMarks(replica?.newest ?? [], thingCount, top + 67, height - 71),
+      ...text(`Yjs’s list on ${counted(ids.length, 'node')}`, PADDING, top + 30, { ink, fontPx: 28, anchor: 'start' }),
+      ...tileRows(things ?? [], PADDING, top + 52, box.width, step),
     ];
   });
 }
@@ -256,18 +211,21 @@ export function describeLivePanel({ panel, activity: { shares } }: LiveView): st
     case 'texts':
       return '';
     case undefined:
-      return `The ${shares} is waiting for your ${SHARED_WORDS[shares].unit}s.`;
+      return `The ${shares} is waiting for your edits.`;
     case 'spread':
-      return `${panel.holderCount} of ${panel.nodeCount} nodes have the ${panel.thing.name}.`;
+      return `${panel.holderCount} of ${panel.nodeCount} nodes have the ${nounOf(panel.thing)}.`;
     case 'vectors': {
       const vectors = panel.things.map(
-        ({ name }, i) => `the ${name} begins with ${panel.rows.map(({ counts }) => counts[i]).join(', ')}`,
+        (thing, i) => `the ${nounOf(thing)} begins with ${panel.rows.map(({ counts }) => counts[i]).join(', ')}`,
       );
       return `The vector clock of ${vectors.join(', and that of ')}: ${panel.verdict}.`;
     }
     case 'sides':
       return panel.sides
-        .map(({ ids, thingCount }) => `The list on ${counted(ids.length, 'node')} has ${counted(thingCount, 'thing')}.`)
+        .map(
+          ({ ids, things }) =>
+            `Yjs’s list on ${counted(ids.length, 'node')}: ${things?.map(({ name }) => name).join(', ') ?? 'not yet'}.`,
+        )
         .join(' ');
     case 'election':
       return (
@@ -279,9 +237,8 @@ export function describeLivePanel({ panel, activity: { shares } }: LiveView): st
           .join(' ') || 'No leader.'
       );
     case 'replicas':
-      return LIST_ENGINES.map((engine) => {
-        const replica = panel.replicas[engine];
-        return `${LIST_ENGINE_WORDS[engine].name}: ${replica ? verdictOf(replica).text : 'not yet'}.`;
-      }).join(' ');
+    case 'writes':
+    case 'copies':
+      return describeListPanel(panel);
   }
 }

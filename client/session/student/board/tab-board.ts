@@ -3,7 +3,7 @@
 
 import type { Node } from '#src/node/runtime/node.ts';
 import { type Board, boardProtocolOf } from '#src/protocols/board/board.ts';
-import { appendOnly } from '#src/protocols/board/shared-list.ts';
+import type { LibraryListFactory } from '#src/protocols/list/library-list.ts';
 import type { BoardEngineName, EngineName } from '#src/protocols/merge/engine.ts';
 import { type BoardAction, EditRefused } from '#src/protocols/merge/edit.ts';
 import { type EngineFactory, OUR_ENGINES_BY_NAME } from '#src/protocols/merge/engines.ts';
@@ -37,8 +37,10 @@ interface PendingEdit {
   readonly onRefused: (reason: string) => void;
 }
 
-/** They fit into a phone's row of things, and a download only takes seconds. */
-export const MAX_PENDING_EDITS = 7;
+/** A download only takes seconds. */
+const MAX_PENDING_EDITS = 7;
+
+const POLL_LOADING_MS: Milliseconds = 100;
 
 const TOO_LATE_TEXT = 'That wasn’t added, because Yjs and Automerge didn’t arrive in time.';
 
@@ -46,7 +48,8 @@ const TOO_LATE_TEXT = 'That wasn’t added, because Yjs and Automerge didn’t a
  * A tab's board, through all incarnations of its node. An engine is one way to merge the board's edits. The board runs
  * last write wins (`lww`) and the CRDT that students edit, and also any engines that the open lab compares. In
  * the live class and the class labs, those are Yjs and Automerge. A text only needs Yjs: students edit its version, so
- * a position can mean another place in Automerge's, and the projector replays that.
+ * a position can mean another place in Automerge's, and the projector replays that. The live class's list has engines of
+ * its own, so the board then runs none, and this only downloads their libraries.
  *
  * Invariant: no edit is made until the board runs all these engines. An edit only carries operations for the engines
  * that its author runs, so an earlier edit would be missing from the others.
@@ -75,9 +78,9 @@ export class TabBoard {
     });
   }
 
-  /** Null while the node is down, or an engine is still being downloaded. */
+  /** Null while the node is down, or an engine is still being downloaded, or the disk is being read. */
   get current(): Board | null {
-    return this.#areEnginesSettled && this.#runsLoadedEngines ? this.running : null;
+    return this.#areEnginesSettled && this.#runsLoadedEngines && !this.running?.isLoading ? this.running : null;
   }
 
   /** Like `current`, but it may still lack engines, so it's only for reading. */
@@ -100,6 +103,11 @@ export class TabBoard {
     if (this.#pendingEdits.length >= MAX_PENDING_EDITS)
       throw new EditRefused('Enough things are waiting. Try again in a moment.');
     this.#pendingEdits.push({ action, occasion: this.#occasion, onRefused });
+  }
+
+  /** Undefined unless the live class's list is to be merged in this library, and that has arrived. */
+  listOf(name: BoardEngineName): LibraryListFactory | undefined {
+    return this.#libraries.includes(name) ? this.#engines.listOf(name) : undefined;
   }
 
   /** Null unless this engine's last download has failed. */
@@ -148,7 +156,12 @@ export class TabBoard {
       repeatOffer();
     };
     this.#running = { node, board, onWatched };
-    board.onChange(() => this.onChange());
+    let wasLoading = board.isLoading;
+    board.onChange(() => {
+      if (wasLoading && !board.isLoading) timers.after(0, () => this.#onLoaded());
+      wasLoading = board.isLoading;
+      this.onChange();
+    });
     this.#enginesInUse = [];
     this.#loadEngines();
   }
@@ -161,7 +174,7 @@ export class TabBoard {
     this.#loadEngines();
   }
 
-  /** Resolves once the board has its engines. Rejects with `problem`, and the next call tries again. */
+  /** Resolves once the board has its engines and its edits. Rejects with `problem`, and the next call tries again. */
   async open(): Promise<void> {
     do {
       await Promise.all(
@@ -172,6 +185,8 @@ export class TabBoard {
       if (this.problem !== null) throw new Error(this.problem);
       // The teacher may have opened something else meanwhile.
     } while (!this.#useEngines());
+    const { timers } = this.#tab.roomConnection;
+    while (this.running?.isLoading) await new Promise<void>((resume) => timers.after(POLL_LOADING_MS, resume));
   }
 
   /** Call it when a teacher's page has subscribed to this node's events, perhaps after a reload. */
@@ -218,8 +233,8 @@ export class TabBoard {
   }
 
   get #loadedEngines(): readonly EngineFactory[] {
-    const factories = this.#wantedEngines.flatMap((name) => this.#engines.get(name) ?? []);
-    return this.#tab.choices.live?.shares === 'list' ? factories.map(appendOnly) : factories;
+    if (this.#tab.choices.live?.shares === 'list') return [];
+    return this.#wantedEngines.flatMap((name) => this.#engines.get(name) ?? []);
   }
 
   get #runsLoadedEngines(): boolean {
@@ -243,7 +258,7 @@ export class TabBoard {
     const [board, { live }] = [this.running, this.#tab.choices];
     if (board) board.telemetry.recordsArrivals = Boolean(live);
     this.#useEngines();
-    if (this.#loadedEngines.length === this.#wantedEngines.length) return;
+    if (this.#wantedEngines.every((name) => this.#engines.get(name))) return;
     for (const name of this.#wantedEngines) void this.#engines.load(name);
     void this.#openWithRetries();
   }
@@ -270,6 +285,11 @@ export class TabBoard {
     this.#makePendingEdits();
     this.onChange();
     return this.#areEnginesSettled;
+  }
+
+  #onLoaded(): void {
+    this.#makePendingEdits();
+    this.#tab.changed();
   }
 
   #makePendingEdits(): void {

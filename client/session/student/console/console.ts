@@ -1,5 +1,6 @@
 import { consoleEventOf } from '#src/node/trace/console-event.ts';
 import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
+import type { Intent } from '#src/protocols/list/moves.ts';
 import type { BoardConsole } from '../board/board-console.ts';
 import type { BoardCalls, StudentNode } from '../student-node.ts';
 
@@ -13,6 +14,9 @@ const DEFAULT_TRACE_LIMIT = 1_000;
 export function consoleOf(studentNode: StudentNode) {
   const { roomConnection, studentFaults } = studentNode;
   const self = () => describeSelf(studentNode);
+  // It only returns a promise if the live class's code has to load first.
+  const move = (kind: Intent['kind'], id?: string) =>
+    studentNode.live?.list.move(kind, id) ?? studentNode.fetchLive().then(({ list }) => list.move(kind, id));
   return {
     help,
     self,
@@ -54,14 +58,15 @@ export function consoleOf(studentNode: StudentNode) {
     // The document that the whole class edits.
     board: boardConsoleOf(studentNode),
     live: {
-      // It only returns a promise if the live class's code has to load first.
-      add: (thing?: string) =>
-        studentNode.live?.list.add(thing) ?? studentNode.fetchLive().then(({ list }) => list.add(thing)),
+      add: () => move('on'),
+      remove: () => move('off'),
+      move: (id: string) => move('front', id),
       state: () => ({
         neighbours: studentNode.transport.neighbours(),
         vector: {},
         leader: null,
         term: 0,
+        shared: [] as string[],
         replicas: { lww: null, yjs: null, automerge: null },
         ...studentNode.live?.state(),
       }),

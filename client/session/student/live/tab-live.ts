@@ -11,6 +11,8 @@ import { type ListTab, OwnList, type OwnListView } from './own-list.ts';
 /** What a phone shows of the live class. It only has what its node knows. */
 export interface OwnLiveView extends OwnListView {
   readonly shares: Shared;
+  readonly mayMove: boolean;
+  readonly paused: boolean;
   readonly links: readonly LiveLink[];
   /** Null while the node is down. */
   readonly election: Pick<Standing, 'role' | 'term' | 'leader' | 'votedFor'> | null;
@@ -62,7 +64,9 @@ export class TabLive {
   /** Null unless the live class is on. */
   view(): OwnLiveView | null {
     const { live } = this.#tab.choices;
-    return live ? { ...this.list.view(), shares: live.shares, links: live.links, election: this.#election } : null;
+    if (!live) return null;
+    const { shares, mayMove, paused, links } = live;
+    return { ...this.list.view(), shares, mayMove, paused, links, election: this.#election };
   }
 
   get leader(): NodeId | null {

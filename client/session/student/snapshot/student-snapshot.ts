@@ -7,6 +7,7 @@ import type { RoomInfo } from '#src/node/wire/signaling-messages.ts';
 import type { DiskProblem } from '../../../platform/storage/disk-problem.ts';
 import type { RelayPlace } from '../../connection/relay-place.ts';
 import type { ServerStatus, JoinPhase } from '../../connection/room-connection.ts';
+import type { Intent } from '#src/protocols/list/moves.ts';
 import type { OwnLiveView } from '../live/tab-live.ts';
 import type { StudentActivityView } from './activity-view.ts';
 import type { OtherClockView } from './other-clocks.ts';
@@ -86,8 +87,8 @@ export interface StudentActions {
   /** Cuts or mends one of this node's own links. */
   setCut(id: NodeId, isCut: boolean): string | null;
   unplugClassmate(id: NodeId): Promise<string | null>;
-  /** Adds one of the things that the live class offers. */
-  addThing(name: string): void;
+  /** Makes a move on the live class's list. `shared` is the thing that goes to the front. */
+  moveThing(kind: Intent['kind'], shared?: string): void;
   restart(keepDisk: boolean): void;
   /** Answers the open question, such as with a prediction of a lab's outcome. */
   answer(text: string): void;

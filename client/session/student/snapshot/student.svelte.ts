@@ -1,3 +1,4 @@
+import type { Intent } from '#src/protocols/list/moves.ts';
 // What a student's page reads and calls: turns a `StudentNode` into snapshots, and passes the student's actions on to
 // it. `student-snapshot.ts` describes each field and action.
 
@@ -113,8 +114,8 @@ export class StudentSession implements StudentActions {
     return this.#studentNode.studentFaults.unplug(id);
   }
 
-  addThing(name: string): void {
-    this.#studentNode.live?.list.tap(name);
+  moveThing(kind: Intent['kind'], shared?: string): void {
+    this.#studentNode.live?.list.tap(kind, shared);
   }
 
   answer(text: string): void {

@@ -2,25 +2,34 @@ import { compare } from '../../../node/clocks/vector-clock.ts';
 import type { NodeId } from '../../../node/vocabulary.ts';
 import { vectorByNode } from '../../../node/replica.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
-import { type Addition, type LiveFacts, hopTo, waitingAtWalls, wayBack } from './live-facts.ts';
-import { type LensView, named, SHARED_WORDS, type VectorsPanel } from './live-view.ts';
+import { type LiveEdit, type LiveFacts, hopTo, waitingAtWalls, wayBack } from './live-facts.ts';
+import { type LensView, HOW_TO_EDIT, named, type VectorsPanel } from './live-view.ts';
 
 /** The lens ‘Clocks’ compares the vector clocks of two things, and colours each node by the one that it got first. */
 
 /** The first can't have seen the second, because they're in causal order. */
-type Pair = readonly [Addition, Addition];
+type Pair = readonly [LiveEdit, LiveEdit];
 
 const MAX_ROWS = 4;
+
+/** This many edits before the followed one, and after it, may be compared with it: a minute of an eager class. */
+const MAX_COMPARED = 400;
 
 /**
  * The thing to compare with is a concurrent one if there is any, also if that's reported later, as when two students tap
  * at once. In a split class, it's from another partition. Otherwise it's the one before, by another author.
  */
-function pairWith({ additions, partitions }: LiveFacts, followed: Addition): Pair | undefined {
-  const index = additions.findIndex(({ edit }) => edit === followed.edit);
-  const isByOther = ({ thing }: Addition) => thing.by !== followed.thing.by;
-  const [earlier, later] = [additions.slice(0, index).filter(isByOther), additions.slice(index + 1).filter(isByOther)];
-  const isConcurrent = ({ edit }: Addition) => compare(edit.seen, followed.edit.seen) === 'concurrent';
+function pairWith({ edits, partitions }: LiveFacts, followed: LiveEdit): Pair | undefined {
+  const index = edits.findLastIndex(({ edit }) => edit === followed.edit);
+  const isByOther = ({ thing }: LiveEdit) => thing.by !== followed.thing.by;
+  const [earlier, later] = [
+    edits.slice(0, index).filter(isByOther).slice(-MAX_COMPARED),
+    edits
+      .slice(index + 1)
+      .filter(isByOther)
+      .slice(0, MAX_COMPARED),
+  ];
+  const isConcurrent = ({ edit }: LiveEdit) => compare(edit.seen, followed.edit.seen) === 'concurrent';
   const ownSide = partitions.find((ids) => ids.includes(followed.thing.by)) ?? [];
   const concurrent = [...earlier.filter(isConcurrent).reverse(), ...later.filter(isConcurrent)];
   const other =
@@ -28,12 +37,11 @@ function pairWith({ additions, partitions }: LiveFacts, followed: Addition): Pai
   return other && (earlier.includes(other) ? [other, followed] : [followed, other]);
 }
 
-export function clocksLens(facts: LiveFacts, followed: Addition | undefined): LensView {
+export function clocksLens(facts: LiveFacts, followed: LiveEdit | undefined): LensView {
   const pair = followed && pairWith(facts, followed);
-  const { unit, doIt } = SHARED_WORDS[facts.activity.shares];
   if (pair === undefined)
     return {
-      says: say`A vector clock counts how many ${[unit]}s of each node have been seen. Two of you: ${[doIt]}.`,
+      says: say`A vector clock counts how many edits of each node have been seen. Two of you: ${[HOW_TO_EDIT[facts.activity.shares]]}.`,
       panel: null,
     };
   const [a, b] = pair;
@@ -66,10 +74,9 @@ export function clocksLens(facts: LiveFacts, followed: Addition | undefined): Le
 }
 
 function whyConcurrent(facts: LiveFacts, [a, b]: Pair): Words {
-  const { done } = SHARED_WORDS[facts.activity.shares];
-  return facts.gapBetween(a.edit, b.edit).kind === 'partition'
-    ? say`they were ${[done]} on two sides of a partition`
-    : say`each was ${[done]} before the other had arrived`;
+  return facts.partitionsBetween(a.edit, b.edit)
+    ? say`they came from two sides of a partition`
+    : say`neither author had seen the other’s edit`;
 }
 
 /** The index of the thing that this node got first. Null if it has neither, or if this page doesn't know. */

@@ -2,15 +2,15 @@ import type { NodeId } from '../../../node/vocabulary.ts';
 import { isNodeDown } from '../../../room/live/seating.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { counted } from '../../lab-kit/wording.ts';
-import { type Addition, type LiveFacts, frontierOf, hopTo, waitingAtWalls, wayBack } from './live-facts.ts';
-import { type LensView, named, SHARED_WORDS } from './live-view.ts';
+import { type LiveEdit, type LiveFacts, frontierOf, hopTo, waitingAtWalls, wayBack } from './live-facts.ts';
+import { type LensView, HOW_TO_EDIT, named, nounOf } from './live-view.ts';
 
-/** The lens ‘Gossip’ follows one thing from node to node. */
-export function gossipLens(facts: LiveFacts, followed: Addition | undefined): LensView {
+/** The lens ‘Gossip’ follows one edit from node to node. */
+export function gossipLens(facts: LiveFacts, followed: LiveEdit | undefined): LensView {
   const { shares } = facts.activity;
   if (followed === undefined)
     return {
-      says: say`Each of you is a node with a replica of one ${[shares]}. Now ${[SHARED_WORDS[shares].doIt]}, and gossip carries it along these links.`,
+      says: say`Each of you is a node with a replica of one ${[shares]}. Now ${[HOW_TO_EDIT[shares]]}, and gossip carries it along these links.`,
       panel: null,
     };
   const { edit } = followed;
@@ -33,7 +33,7 @@ export function gossipLens(facts: LiveFacts, followed: Addition | undefined): Le
   };
 }
 
-function sentenceOf(facts: LiveFacts, { edit, thing }: Addition, holders: readonly NodeId[]): Words {
+function sentenceOf(facts: LiveFacts, { edit, thing }: LiveEdit, holders: readonly NodeId[]): Words {
   const { activity } = facts;
   const awake = facts.partitions.flat();
   const arrivals = holders.flatMap((id) => facts.arrivalOf(id, edit) ?? []).sort((a, b) => a.at - b.at);
@@ -59,7 +59,7 @@ function sentenceOf(facts: LiveFacts, { edit, thing }: Addition, holders: readon
   const isUnplugged = (id: NodeId) => isNodeDown(activity, id);
   if (holders.length === 0) return say`${named(thing)} is only on nodes that are away, so it has to wait for them.`;
   if (holders.length === 1 && isUnplugged(thing.by) && holders[0] === thing.by)
-    return say`${who(thing.by)} is unplugged, so its ${[thing.name]} waits. Gossip goes on when the links are back.`;
+    return say`${who(thing.by)} is unplugged, so its ${[nounOf(thing)]} waits. Gossip goes on when the links are back.`;
   const unpluggedCount = missing.filter(isUnplugged).length;
   const partedCount = missing.length - unpluggedCount;
   const whom = [

@@ -1,9 +1,10 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import type { ListEngine, ListThing } from '../../../protocols/board/shared-list.ts';
-import type { Edit, EditId } from '../../../protocols/merge/edit.ts';
+import type { SharedList } from '../../../protocols/list/shared-list.ts';
+import type { Edit } from '../../../protocols/merge/edit.ts';
 import type { VersionVector } from '../../../node/replica.ts';
 import type { Standing } from '../../../protocols/raft/grid/standing.ts';
-import type { LiveClass } from '../../../room/live/live-class.ts';
+import type { ListLibrary, LiveClass } from '../../../room/live/live-class.ts';
+import { placeOf } from '../../../room/live/seating.ts';
 import type { Hop, ShownThing, TextsPanel, TwoLeaders } from './live-view.ts';
 
 /** All that the lenses may know of the live class at one moment. It comes from signed edits and from the nodes' reports. */
@@ -12,8 +13,8 @@ export interface LiveFacts {
   readonly now: Milliseconds;
   /** The nodes that are awake, in groups that can reach each other, the largest first. */
   readonly partitions: readonly (readonly NodeId[])[];
-  /** The edits that have added a thing, or changed the text, in causal order. */
-  readonly additions: readonly Addition[];
+  /** The edits that have moved a thing, or changed the text, in causal order. */
+  readonly edits: readonly LiveEdit[];
   readonly text: Pick<TextsPanel, 'edits' | 'offers'>;
   readonly twoLeaders: TwoLeaders | null;
   has(node: NodeId, edit: Edit): boolean;
@@ -23,22 +24,19 @@ export interface LiveFacts {
   seenBy(nodes: readonly NodeId[]): VersionVector;
   /** By the real time, whatever its author's clock said. */
   madeAt(edit: Edit): Milliseconds;
-  /** What lay between the two authors from one edit to the other. */
-  gapBetween(one: Edit, other: Edit): Gap;
+  /** The last partitions that lay between the two authors, from one edit to the other. Null if this page knows of none. */
+  partitionsBetween(one: Edit, other: Edit): LiveFacts['partitions'] | null;
   /** What a node has last said about this election. */
   standingOf(node: NodeId): { readonly standing: Standing; readonly at: Milliseconds } | null;
-  /** The things that an engine has after these edits, in its order. Null if this page can't tell yet. */
-  replicaAfter(engine: ListEngine, seen: VersionVector): ReadonlySet<EditId> | null;
+  /** This page's replicas of the list. Null until they have caught up with these versions. */
+  listWith(versions: readonly VersionVector[]): SharedList | null;
+  /** The size of a library's document, as it was a moment ago. */
+  storedBytesOf(library: ListLibrary): number;
 }
 
-/** Only `hops`, or for some time a `partition`, or one of them was `away`. It's `unknown` if this page wasn't watching. */
-export type Gap =
-  | { readonly kind: 'hops' | 'away' | 'unknown' }
-  | { readonly kind: 'partition'; readonly partitions: LiveFacts['partitions'] };
-
-export interface Addition {
+export interface LiveEdit {
   readonly edit: Edit;
-  readonly thing: ListThing;
+  readonly thing: ShownThing;
 }
 
 export interface SeenArrival {
@@ -58,6 +56,10 @@ const STALLED_MS: Milliseconds = 10_000;
 /** A thing stays on its arrow for this long. */
 const FRESH_MS: Milliseconds = 1_000;
 
+/** Colours are dealt from left to right, so a side keeps its own after the heal. */
+export const leftEdgeOf = ({ seats }: LiveClass, ids: readonly NodeId[]): number =>
+  Math.min(...seats.flatMap(({ id }, seat) => (ids.includes(id) ? placeOf(seat).column : [])));
+
 /** The links between a node that has the edit and one that hasn't. */
 export function frontierOf(facts: LiveFacts, edit: Edit) {
   return facts.activity.links.flatMap((link) => {
@@ -67,14 +69,31 @@ export function frontierOf(facts: LiveFacts, edit: Edit) {
   });
 }
 
-export const isOnItsWay = (facts: LiveFacts, edit: Edit): boolean =>
+const isOnItsWay = (facts: LiveFacts, edit: Edit): boolean =>
   frontierOf(facts, edit).some(({ link }) => link.state === 'open');
 
-/** Whether a lens that has shown this edit since then may go on to a newer one. */
-export function isOldNews(facts: LiveFacts, edit: Edit, shownSince: Milliseconds): boolean {
-  const arrivalTimes = facts.partitions.flat().map((id) => facts.arrivalOf(id, edit)?.at ?? -Infinity);
-  const restingMs = facts.now - Math.max(shownSince, ...arrivalTimes);
-  return restingMs > (isOnItsWay(facts, edit) ? STALLED_MS : READING_MS);
+/** The edit that a lens is showing. */
+export class FollowedEdit {
+  readonly followed: LiveEdit;
+  #movedAt: Milliseconds;
+  readonly #reachedNodes = new Set<NodeId>();
+
+  constructor(followed: LiveEdit, since: Milliseconds) {
+    this.followed = followed;
+    this.#movedAt = since;
+  }
+
+  /** Whether the lens may go on to a newer one. Each node's word counts once, so none can hold the lens up. */
+  isOldNews(facts: LiveFacts): boolean {
+    const { edit } = this.followed;
+    for (const id of facts.partitions.flat()) {
+      const arrival = this.#reachedNodes.has(id) ? null : facts.arrivalOf(id, edit);
+      if (arrival === null) continue;
+      this.#reachedNodes.add(id);
+      this.#movedAt = Math.max(this.#movedAt, Math.min(arrival.at, facts.now));
+    }
+    return facts.now - this.#movedAt > (isOnItsWay(facts, edit) ? STALLED_MS : READING_MS);
+  }
 }
 
 /** The message that has brought the edit to this node, if that's known. */

@@ -1,9 +1,11 @@
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import type { ListEngine, ReplicaSummary, ListThing, ThingFate } from '../../../protocols/board/shared-list.ts';
-import type { Edit } from '../../../protocols/merge/edit.ts';
+import type { MarkedList } from '../../../protocols/list/marks.ts';
+import type { Move } from '../../../protocols/list/moves.ts';
+import type { ThingName } from '../../../protocols/list/things.ts';
+import type { Edit, EditId } from '../../../protocols/merge/edit.ts';
 import type { VersionVector } from '../../../node/replica.ts';
 import type { Standing } from '../../../protocols/raft/grid/standing.ts';
-import type { LiveClass } from '../../../room/live/live-class.ts';
+import type { ListEngine, ListLibrary, LiveClass } from '../../../room/live/live-class.ts';
 import type { Tone } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 
@@ -22,15 +24,21 @@ export interface TwoLeaders {
   readonly ids: readonly [NodeId, NodeId];
 }
 
-/** How sentences speak of what the class shares. */
-export const SHARED_WORDS = {
-  list: { unit: 'thing', doIt: 'add a thing', done: 'added' },
-  text: { unit: 'edit', doIt: 'type a word', done: 'made' },
-} as const;
+/** How sentences ask for an edit of what the class shares. */
+export const HOW_TO_EDIT = { list: 'put your thing on', text: 'type a word' } as const;
 
 export interface LensView {
   readonly says: Words;
-  readonly panel: SpreadPanel | VectorsPanel | SidesPanel | ReplicasPanel | TextsPanel | ElectionPanel | null;
+  readonly panel:
+    | SpreadPanel
+    | VectorsPanel
+    | SidesPanel
+    | ReplicasPanel
+    | WritesPanel
+    | CopiesPanel
+    | TextsPanel
+    | ElectionPanel
+    | null;
   /** The colours of nodes' rings. */
   readonly tones?: { readonly [id: NodeId]: Tone };
   /** Each is drawn at its author's seat. */
@@ -39,7 +47,7 @@ export interface LensView {
   /** Things that one node has and its neighbour lacks, at a wall. */
   readonly waiting?: readonly Hop[];
   readonly regions?: readonly { readonly ids: readonly NodeId[]; readonly tone: Tone }[];
-  /** Why last write wins has lost the newest of the things that it lacks. */
+  /** Why last write wins has dropped the newest of the moves that it has got wrong. */
   readonly conflict?: ShownConflict;
   readonly roles?: { readonly [id: NodeId]: Camp['role'] };
   /** The share of each election timeout that is left, at the nodes that follow nobody. */
@@ -48,21 +56,26 @@ export interface LensView {
   readonly markedVoters?: readonly NodeId[];
 }
 
-export interface ShownThing extends ListThing {
+/** An edit, as the lenses draw it: by the thing that it has moved, or as an `edit` of the text. */
+export interface ShownThing {
+  readonly id: EditId;
+  readonly name: ThingName | 'edit';
+  readonly kind: Move['kind'] | 'typing';
+  readonly by: NodeId;
   readonly tone?: Tone;
-  readonly fate?: ThingFate;
 }
 
-/** The list that ends with `winner` had the later timestamp, so it has replaced the one that ends with `loser`. */
+/** The winner's list lacked the loser's edit, and had the later timestamp. */
 export interface ShownConflict {
-  readonly loser: ListThing;
-  readonly winner: ListThing;
+  readonly loser: NodeId;
+  readonly winner: NodeId;
   readonly cause: LossCause;
   /** Those of that time. Empty unless they're the cause. */
   readonly partitions: readonly (readonly NodeId[])[];
 }
 
-export type LossCause = 'partition' | 'clock' | 'hops' | 'away' | 'unknown';
+/** A `partition` or a wrong `clock` is only the cause if the edit wouldn't have lost to this write without it. */
+export type LossCause = 'concurrency' | 'partition' | 'clock';
 
 export interface Hop {
   readonly from: NodeId;
@@ -93,26 +106,75 @@ export interface VectorsPanel {
   readonly verdict: 'concurrent' | 'happened before';
 }
 
-/** The things that each of the largest partitions has. Those that no other has are in its colour. */
+/** A thing on a list that is drawn without marks. */
+export interface ListedThing {
+  readonly name: ThingName;
+  readonly tone?: Tone;
+}
+
+/** Yjs's list in each of the largest partitions. The things that only this one has put on or moved are in its colour. */
 export interface SidesPanel {
   readonly kind: 'sides';
   readonly sides: readonly {
     readonly ids: readonly NodeId[];
     readonly tone: Tone;
-    readonly thingCount: number;
-    readonly newest: readonly ShownThing[];
+    /** Null while this page lacks Yjs, or is catching up. */
+    readonly things: readonly ListedThing[] | null;
   }[];
 }
 
-/** What each engine makes of the things that the class has. */
+/** What each engine makes of the edits that the class has. */
 export interface ReplicasPanel {
   readonly kind: 'replicas';
-  /** Null while this page lacks the engine, or hasn't finished its replay. */
-  readonly replicas: { readonly [Engine in ListEngine]: ReplicaSummary | null };
-  readonly isAutomergeReplayed: boolean;
-  /** How many of the nodes that are linked to the class have all of these things. */
-  readonly upToDateCount: number;
+  readonly replicas: readonly {
+    readonly engine: ListEngine;
+    /** Null while this page lacks the engine, or is catching up. */
+    readonly list: MarkedList | null;
+    readonly storedBytes: number;
+  }[];
+  /** How many of the nodes that are linked to the class lack some of these edits. */
+  readonly behindCount: number;
   readonly nodeCount: number;
+}
+
+/** ‘Why?’ for last write wins: two concurrent writes, the one with the later timestamp first. */
+export interface WritesPanel {
+  readonly kind: 'writes';
+  readonly writes: readonly {
+    readonly by: NodeId;
+    readonly tone: Tone;
+    readonly timeMs: Milliseconds;
+    readonly things: readonly ListedThing[];
+  }[];
+  /** Whether the later one is what the register holds now. */
+  readonly isLatest: boolean;
+}
+
+/** ‘Why?’ for a library: what it stores of the same two edits, in the order of its list. */
+export interface CopiesPanel {
+  readonly kind: 'copies';
+  readonly library: ListLibrary;
+  readonly insertions: readonly [ShownInsertion, ShownInsertion];
+  /** Whether both name the same neighbours, so that their ids have decided their order. */
+  readonly isOrderedById: boolean;
+  readonly tombstoneCount: number;
+}
+
+/** `Copy` explains the fields. */
+export interface ShownInsertion {
+  readonly by: NodeId;
+  readonly tone: Tone;
+  readonly copy: ShownCopy;
+  readonly after: ShownCopy | null;
+  readonly before: ShownCopy | null;
+  /** One of the copies that its move has deleted. */
+  readonly replaced: ShownCopy | null;
+}
+
+export interface ShownCopy {
+  readonly id: string;
+  readonly name: ThingName;
+  readonly isTombstone: boolean;
 }
 
 /** The page replays these edits through each engine, a few at a time, and draws the texts in the class's place. */
@@ -153,5 +215,9 @@ export interface Camp {
   readonly tone: Tone;
 }
 
-/** Such as ‘Otter’s cake’. A thing's name comes from a fixed list. */
-export const named = ({ by, name }: ListThing): Words => say`${who(by)}’s ${[name]}`;
+/** Such as ‘cake’ for the edit that has put it on. It comes from a fixed list. */
+export const nounOf = ({ kind, name }: ShownThing): string =>
+  ({ on: name, off: 'removal', front: 'move', typing: 'edit' })[kind];
+
+/** Such as ‘Otter’s cake’. */
+export const named = (thing: ShownThing): Words => say`${who(thing.by)}’s ${[nounOf(thing)]}`;

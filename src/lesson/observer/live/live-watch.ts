@@ -1,20 +1,21 @@
 import type { Annotation } from '../../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { type Arrival, readArrival } from '../../../protocols/board/annotations.ts';
-import type { LoggedEdit } from '../../../protocols/board/log.ts';
-import { type ListEngine, thingOf } from '../../../protocols/board/shared-list.ts';
-import { textEditOf } from '../../../protocols/board/shared-text.ts';
+import { isTextEdit } from '../../../protocols/board/shared-text.ts';
+import type { WatchedLog } from '../../../protocols/board/watched-log.ts';
 import type { WatchedBoards } from '../../../protocols/board/watched.ts';
-import { type Edit, hasSeenEdit } from '../../../protocols/merge/edit.ts';
-import type { EngineFactory } from '../../../protocols/merge/engines.ts';
+import type { LibraryListFactory } from '../../../protocols/list/library-list.ts';
+import { moveOf } from '../../../protocols/list/moves.ts';
+import { SharedList } from '../../../protocols/list/shared-list.ts';
+import { READER_REPLICA } from '../../../protocols/merge/comparison/replay.ts';
+import { type Edit, editIdOf, hasSeenEdit } from '../../../protocols/merge/edit.ts';
 import { GRID_RAFT, readStanding, type Standing } from '../../../protocols/raft/grid/standing.ts';
-import type { Lens, LiveClass } from '../../../room/live/live-class.ts';
+import { enginesOf, type Lens, type ListLibrary, type LiveClass } from '../../../room/live/live-class.ts';
 import { partitionsOf } from '../../../room/live/seating.ts';
-import { type Addition, type LiveFacts, type Gap, isOldNews, type SeenArrival } from './live-facts.ts';
+import { FollowedEdit, type LiveEdit, type LiveFacts, type SeenArrival } from './live-facts.ts';
 import { clocksLens } from './clocks-lens.ts';
 import { gossipLens } from './gossip-lens.ts';
 import { leaderLens } from './leader-lens.ts';
-import { type ListReader, ReplayReader, UpdateReader } from './list-reader.ts';
 import type { LensView, LiveView, TwoLeaders } from './live-view.ts';
 import { mergeLens } from './merge-lens.ts';
 
@@ -31,7 +32,7 @@ export interface LiveMoment {
   readonly isReplay?: boolean;
 }
 
-/** A lens only shows recent things. If all 28 add one every five seconds, this is a minute's worth. */
+/** A lens only shows recent edits. If all 28 make one every five seconds, this is a minute's worth. */
 const MAX_ARRIVALS_PER_NODE = 400;
 
 /** Older partitions are forgotten, and losses from then get no cause. A restless class has a few a minute. */
@@ -40,6 +41,9 @@ const MAX_PERIODS = 500;
 /** A second leader of a term is reported within seconds of the first. */
 const MAX_REMEMBERED_TERMS = 100;
 
+/** To save a long document takes Automerge 50 ms, so it's measured no more often. */
+const MEASURE_BYTES_EVERY_MS: Milliseconds = 2_000;
+
 /** A stretch of time in which the same nodes could reach each other. */
 interface Period {
   readonly since: Milliseconds;
@@ -47,10 +51,26 @@ interface Period {
   readonly partitionOf: ReadonlyMap<NodeId, number>;
 }
 
+/** Everything that belongs to one list or text. It's dropped when the log of edits is replaced. */
+interface WatchedEdition {
+  readonly log: WatchedLog;
+  readonly list: SharedList;
+  /** How many of the log's edits the list is to have. Null for all, as the log grows. */
+  wantedCount: number | null;
+  /** Of the log's edits, those that the lenses show, and how many have been looked at. */
+  readonly edits: LiveEdit[];
+  readCount: number;
+  readonly storedBytes: Map<
+    ListLibrary,
+    { readonly bytes: number; readonly editCount: number; readonly at: Milliseconds }
+  >;
+  followed: { readonly lens: Lens; readonly edit: FollowedEdit } | null;
+}
+
 /** What the teacher's page or a replay remembers of the live class, and which edits its lenses are showing. */
 export class LiveWatch {
   readonly #boards: WatchedBoards;
-  readonly #engine: (name: ListEngine) => EngineFactory | undefined;
+  readonly #library: (name: ListLibrary) => LibraryListFactory | undefined;
   /** By the node that has reported them, the oldest first. */
   readonly #arrivals = new Map<NodeId, (Arrival & SeenArrival)[]>();
   #arrivalCount = 0;
@@ -60,22 +80,31 @@ export class LiveWatch {
   #twoLeaders: (TwoLeaders & Pick<Standing, 'lineage'>) | null = null;
   #activity: LiveClass | null = null;
   #periods: readonly Period[] = [];
-  /** Everything that belongs to one list. It's dropped when the log of edits is replaced. */
-  #list: {
-    readonly records: readonly LoggedEdit[];
-    readonly readers: Map<string, ListReader>;
-    followed: { readonly lens: Lens; readonly addition: Addition; readonly since: Milliseconds } | null;
-  } | null = null;
+  #edition: WatchedEdition | null = null;
 
-  /** @param engine returns undefined while the engine is being downloaded */
-  constructor(boards: WatchedBoards, engine: (name: ListEngine) => EngineFactory | undefined) {
+  /** @param library returns undefined while the library is being downloaded */
+  constructor(boards: WatchedBoards, library: (name: ListLibrary) => LibraryListFactory | undefined) {
     this.#boards = boards;
-    this.#engine = engine;
+    this.#library = library;
   }
 
   dispose(): void {
-    for (const reader of this.#list?.readers.values() ?? []) reader.dispose();
-    this.#list = null;
+    this.#edition?.list.dispose();
+    this.#edition = null;
+  }
+
+  /**
+   * Takes a step if the log or the list's engines are too far behind for one view to catch up, and returns whether it has. Call it
+   * again and again, with pauses, so that ‘Merge’ opens at once.
+   */
+  catchUp(): boolean {
+    if (this.#edition === null) return false;
+    const { log, list, wantedCount } = this.#edition;
+    if (log.catchUp()) return true;
+    if (this.#activity?.shares !== 'list') return false;
+    if (!list.isFarBehind(wantedCount ?? undefined)) return false;
+    list.catchUp(wantedCount ?? undefined);
+    return true;
   }
 
   /** Call it with every state of the live class, also while nothing is drawn. */
@@ -110,16 +139,12 @@ export class LiveWatch {
     }
   }
 
-  /** A lens stays with its thing until that's old news. Otherwise a busy class would never see one arrive. */
-  #followed(facts: LiveFacts): Addition | undefined {
-    const [list, { lens }, newest] = [this.#list!, facts.activity, facts.additions.at(-1)];
-    const followed = list.followed?.lens === lens ? list.followed : null;
-    if (
-      followed &&
-      (followed.addition.edit === newest?.edit || !isOldNews(facts, followed.addition.edit, followed.since))
-    )
-      return followed.addition;
-    list.followed = newest ? { lens, addition: newest, since: facts.now } : null;
+  /** A lens stays with its edit until that's old news. Otherwise a busy class would never see one arrive. */
+  #followed(facts: LiveFacts): LiveEdit | undefined {
+    const [edition, { lens }, newest] = [this.#edition!, facts.activity, facts.edits.at(-1)];
+    const shown = edition.followed?.lens === lens ? edition.followed.edit : null;
+    if (shown && (!shown.isOldNews(facts) || shown.followed === newest)) return shown.followed;
+    edition.followed = newest ? { lens, edit: new FollowedEdit(newest, facts.now) } : null;
     return newest;
   }
 
@@ -144,14 +169,29 @@ export class LiveWatch {
   }
 
   #factsOf({ activity, edition, now, isReplay }: LiveMoment): LiveFacts {
-    const [board, engine, until] = [this.#boards.edition(edition), this.#engine, isReplay ? now : Infinity];
+    const [board, until] = [this.#boards.edition(edition), isReplay ? now : Infinity];
     board.log.dropForked();
     const { records } = board.log.edits;
-    if (this.#list?.records !== records) {
+    if (this.#edition?.list.records !== records) {
       this.dispose();
-      this.#list = { records, readers: new Map(), followed: null };
+      const list = new SharedList(records, READER_REPLICA);
+      this.#edition = {
+        log: board.log,
+        list,
+        wantedCount: isReplay ? 0 : null,
+        edits: [],
+        readCount: 0,
+        storedBytes: new Map(),
+        followed: null,
+      };
     }
-    const { readers } = this.#list;
+    const watched = this.#edition;
+    const { list, edits, storedBytes } = watched;
+    list.useLibraries((name) =>
+      activity.shares === 'list' && enginesOf(activity).includes(name) ? this.#library(name) : undefined,
+    );
+    for (const { edit } of records.slice(watched.readCount)) edits.push(...liveEditsOf(edit, activity));
+    watched.readCount = records.length;
     const claims = new Map(activity.seats.map(({ id }) => [id, board.claimOf(id, until)]));
     const arrivalOf = (node: NodeId, { author, number }: Edit) =>
       this.#arrivals
@@ -168,10 +208,7 @@ export class LiveWatch {
       activity,
       now,
       partitions: partitionsOf(activity),
-      additions: records.flatMap(({ edit }) => {
-        const thing = activity.shares === 'list' ? thingOf(edit) : textEditOf(edit);
-        return thing && (!isReplay || board.madeAt(edit) <= now) ? { edit, thing } : [];
-      }),
+      edits: isReplay ? edits.filter(({ edit }) => board.madeAt(edit) <= now) : edits,
       text: { edits: board.edits, offers: this.#boards.offers.codeByNode(activity.seats.map(({ id }) => id)) },
       twoLeaders: this.#twoLeaders?.lineage === activity.election.lineage ? this.#twoLeaders : null,
       // A node reports an arrival at once, and all that it has a moment later.
@@ -179,32 +216,42 @@ export class LiveWatch {
       arrivalOf: (node, edit) => (node === edit.author.node ? null : arrivalOf(node, edit)),
       seenBy: (nodes) => board.seenBy(nodes, until),
       madeAt: (edit) => board.madeAt(edit),
-      gapBetween: (one, other) =>
-        this.#gapBetween([one.author.node, other.author.node], [board.madeAt(one), board.madeAt(other)]),
+      partitionsBetween: (one, other) =>
+        this.#partitionsBetween([one.author.node, other.author.node], [board.madeAt(one), board.madeAt(other)]),
       standingOf: (node) => {
         const report = this.#standings.get(node);
         return report?.standing.lineage === activity.election.lineage ? report : null;
       },
-      replicaAfter(name, seen) {
-        const factory = engine(name);
-        if (factory === undefined) return null;
-        const Reader = name === 'automerge' && !activity.phonesRunAutomerge ? ReplayReader : UpdateReader;
-        const key = `${name} ${Reader === ReplayReader}`;
-        if (!readers.has(key)) readers.set(key, new Reader(factory));
-        return readers.get(key)!.read(records, seen);
+      listWith(versions) {
+        const isWanted = ({ edit }: (typeof records)[number]) => versions.some((seen) => hasSeenEdit(seen, edit));
+        if (isReplay) watched.wantedCount = records.findLastIndex(isWanted) + 1;
+        const editCount = watched.wantedCount ?? records.length;
+        return !list.isFarBehind(editCount) && list.catchUp(editCount) ? list : null;
+      },
+      storedBytesOf(name) {
+        const [last, editCount] = [storedBytes.get(name), watched.wantedCount ?? records.length];
+        if (last && (last.editCount === editCount || (!isReplay && now - last.at < MEASURE_BYTES_EVERY_MS)))
+          return last.bytes;
+        const bytes = list.library(name)!.storedBytes;
+        storedBytes.set(name, { bytes, editCount, at: now });
+        return bytes;
       },
     };
   }
 
-  #gapBetween([a, b]: readonly [NodeId, NodeId], times: readonly Milliseconds[]): Gap {
-    const first = this.#periods.findLastIndex(({ since }) => since <= Math.min(...times));
-    if (first === -1) return { kind: 'unknown' };
-    const last = this.#periods.findLastIndex(({ since }) => since <= Math.max(...times));
-    const gaps = this.#periods.slice(first, last + 1).map(({ partitions, partitionOf }): Gap => {
-      if (!partitionOf.has(a) || !partitionOf.has(b)) return { kind: 'away' };
-      return partitionOf.get(a) === partitionOf.get(b) ? { kind: 'hops' } : { kind: 'partition', partitions };
-    });
-    const latest = (kind: Gap['kind']) => gaps.findLast((gap) => gap.kind === kind);
-    return latest('partition') ?? latest('away') ?? { kind: 'hops' };
+  #partitionsBetween([a, b]: readonly [NodeId, NodeId], times: readonly Milliseconds[]): Period['partitions'] | null {
+    const [first, last] = [Math.min(...times), Math.max(...times)].map((time) =>
+      this.#periods.findLastIndex(({ since }) => since <= time),
+    ) as [number, number];
+    const separates = ({ partitionOf }: Period) =>
+      partitionOf.has(a) && partitionOf.has(b) && partitionOf.get(a) !== partitionOf.get(b);
+    return this.#periods.slice(Math.max(0, first), last + 1).findLast(separates)?.partitions ?? null;
   }
+}
+
+/** None for an edit that only a student's console makes. */
+function liveEditsOf(edit: Edit, { shares }: LiveClass): LiveEdit[] {
+  const typing = isTextEdit(edit) ? ({ kind: 'typing', name: 'edit' } as const) : null;
+  const what = shares === 'list' ? moveOf(edit) : typing;
+  return what ? [{ edit, thing: { id: editIdOf(edit), name: what.name, kind: what.kind, by: edit.author.node } }] : [];
 }

@@ -1,34 +1,27 @@
+import type { VersionVector } from '../../../node/replica.ts';
 import { firstIndexWhere } from '../../../node/trace/by-time.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
-import { LIST_ENGINES, summaryOf } from '../../../protocols/board/shared-list.ts';
-import { type EditId, hasSeenEdit, areConcurrent } from '../../../protocols/merge/edit.ts';
-import type { VersionVector } from '../../../node/replica.ts';
+import type { Write } from '../../../protocols/list/lww-list.ts';
+import { countOf, type MarkedList } from '../../../protocols/list/marks.ts';
+import type { SharedList } from '../../../protocols/list/shared-list.ts';
+import { isSharedThing, SHARED_THINGS } from '../../../protocols/list/things.ts';
+import { type Edit, hasSeenEdit } from '../../../protocols/merge/edit.ts';
 import { compareByWallClock } from '../../../protocols/merge/last-write-wins.ts';
-import type { LiveClass } from '../../../room/live/live-class.ts';
+import { enginesOf, LIST_ENGINE_NAMES, type LiveClass } from '../../../room/live/live-class.ts';
 import { placeOf } from '../../../room/live/seating.ts';
-import type { Tone } from '../../../room/slides/slide.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { counted, listed } from '../../lab-kit/wording.ts';
-import type { Addition, LiveFacts } from './live-facts.ts';
-import {
-  type LossCause,
-  type ShownConflict,
-  type LensView,
-  type ReplicasPanel,
-  SHARED_WORDS,
-  type ShownThing,
-} from './live-view.ts';
+import { leftEdgeOf, type LiveEdit, type LiveFacts } from './live-facts.ts';
+import { HOW_TO_EDIT, type LensView, type ReplicasPanel, type ShownConflict } from './live-view.ts';
+import { whyView } from './why.ts';
 
 /** The lens ‘Merge’ shows each partition's list or text while the class is split, and otherwise what each engine has kept. */
-
-/** Two rows of a card, with room for the count of the rest. */
-const MAX_SHOWN_THINGS = 12;
 
 const MAX_SHOWN_SIDES = 3;
 
 const SIDE_TONES = ['blue', 'pink', undefined] as const;
 
-/** This page knows when an edit was made to within this time. Only a larger error is blamed on a clock. */
+/** This page knows when an edit was made to within this time. Only a larger gap is blamed on a clock or a partition. */
 const TIMING_ERROR_MS: Milliseconds = 500;
 
 interface Side {
@@ -37,50 +30,66 @@ interface Side {
 }
 
 export function mergeLens(facts: LiveFacts): LensView {
+  const { shares, why } = facts.activity;
   const [largest = { ids: [], seen: new Map() }, ...others] = facts.partitions.map((ids): Side => ({
     ids,
     seen: facts.seenBy(ids),
   }));
-  // A node that is alone only matters here once it has added something.
+  const explanation = shares === 'list' && why !== null && whyView(facts, why, largest.seen);
+  if (explanation) return explanation;
+  // A node that is alone only matters here once it has made an edit.
   const hasNews = ({ ids: [id], seen }: Side) =>
-    facts.additions.some(
+    facts.edits.some(
       ({ edit, thing }) => thing.by === id && hasSeenEdit(seen, edit) && !hasSeenEdit(largest.seen, edit),
     );
   const apart = others.filter((side) => side.ids.length > 1 || hasNews(side));
   if (apart.length > 0) return splitView(facts, [largest, ...apart]);
-  return facts.activity.shares === 'list' ? mergedListView(facts, largest) : mergedTextView(facts, largest);
+  return shares === 'list' ? mergedListView(facts, largest) : mergedTextView(facts, largest);
 }
 
-/** Colours are dealt from left to right, so a side keeps its own after the heal. */
-const leftEdgeOf = ({ seats }: LiveClass, ids: readonly NodeId[]) =>
-  Math.min(...seats.flatMap(({ id }, seat) => (ids.includes(id) ? placeOf(seat).column : [])));
-
-function splitView({ activity, additions, partitions, text }: LiveFacts, apart: readonly Side[]): LensView {
+function splitView(facts: LiveFacts, apart: readonly Side[]): LensView {
+  const { activity, edits, partitions, text } = facts;
   const shown = apart
     .slice(0, MAX_SHOWN_SIDES)
     .sort((a, b) => leftEdgeOf(activity, a.ids) - leftEdgeOf(activity, b.ids));
+  const list = activity.shares === 'list' ? facts.listWith(shown.map(({ seen }) => seen)) : null;
   const sides = shown.map(({ ids, seen }, index) => {
     const tone = SIDE_TONES[index];
-    const own = additions.filter(({ edit }) => hasSeenEdit(seen, edit));
-    const isOnlyHere = ({ edit }: Addition) =>
-      apart.every((other) => other.ids === ids || !hasSeenEdit(other.seen, edit));
-    const newest = own
-      .slice(-MAX_SHOWN_THINGS)
-      .map((each) => ({ ...each.thing, tone: isOnlyHere(each) ? tone : undefined }));
-    return { ids, tone, thingCount: own.length, newest, hasDiverged: own.some(isOnlyHere) };
+    const isOnlyHere = ({ edit }: LiveEdit) =>
+      hasSeenEdit(seen, edit) && apart.every((other) => other.ids === ids || !hasSeenEdit(other.seen, edit));
+    const news = edits.filter(isOnlyHere).map(({ thing }) => ({ ...thing, tone }));
+    const moved = new Set(news.map(({ kind, name, by }) => (kind === 'front' ? name : by)));
+    const things = list?.listAt('yjs', seen)?.present;
+    return {
+      ids,
+      tone,
+      news,
+      things: things?.map(({ thing, name }) => ({ name, tone: moved.has(thing) ? tone : undefined })) ?? null,
+    };
   });
+
+  const moversOf = (name: string) => sides.flatMap(({ news }) => news.findLast((each) => each.name === name) ?? []);
+  const [one, other] = SHARED_THINGS.map(moversOf).find(({ length }) => length > 1) ?? [];
   const [, second] = apart;
   const isOneAlone = apart.length === 2 && second!.ids.length === 1;
   const state = isOneAlone
     ? say`${who(second!.ids[0]!)} is cut off, and still accepts writes`
     : say`The class is in ${partitions.length} partitions. Each still accepts writes`;
-  return {
-    says: sides.some(({ hasDiverged }) => hasDiverged)
+  const sentence = (): Words => {
+    if (one && other)
+      return say`${who(one.by)} and ${who(other.by)} both moved the ${[one.name]} to the front, and neither knows. What will the list hold after the heal?`;
+    if (activity.shares === 'list' && activity.mayMove)
+      return say`${state}. Everybody: move the ${[SHARED_THINGS[0]]} to the front.`;
+    return sides.some(({ news }) => news.length > 0)
       ? say`${state}, so the replicas of the ${[activity.shares]} diverge.`
-      : say`${state}: ${[SHARED_WORDS[activity.shares].doIt]} on each side.`,
+      : say`${state}: ${[HOW_TO_EDIT[activity.shares]]}, on each side.`;
+  };
+  const newestOfEach = new Map(sides.flatMap(({ news }) => news.map((thing) => [thing.by, thing] as const)));
+  return {
+    says: sentence(),
     panel:
       activity.shares === 'list'
-        ? { kind: 'sides', sides }
+        ? { kind: 'sides', sides: sides.map(({ ids, tone, things }) => ({ ids, tone, things })) }
         : {
             kind: 'texts',
             ...text,
@@ -88,154 +97,120 @@ function splitView({ activity, additions, partitions, text }: LiveFacts, apart: 
             rivals: shown.map(({ ids }) => ids),
             seenByRivals: shown.map(({ seen }) => seen),
           },
-    regions: sides,
-    held: newestOfEachAuthor(sides.flatMap(({ newest }) => newest.filter(({ tone }) => tone !== undefined))),
+    regions: sides.map(({ ids, tone }) => ({ ids, tone })),
+    held: one && other ? [one, other] : [...newestOfEach.values()].filter(({ kind, tone }) => tone && kind !== 'off'),
   };
 }
 
 function mergedTextView(facts: LiveFacts, side: Side): LensView {
-  const additions = facts.additions.filter(({ edit }) => hasSeenEdit(side.seen, edit));
-  const losses = lossesAmong(facts, additions, keptByLastWrite(additions));
   const { activity, text } = facts;
-  const loss = losses.findLast(({ cause }) => cause === 'partition');
-  const partitions = loss?.partitions ?? [];
-  const seenByRivals = loss?.winner ? [loss.edit.seen, loss.winner.edit.seen] : [];
+  const edits = facts.edits.flatMap(({ edit }) => (hasSeenEdit(side.seen, edit) ? edit : []));
+  // The last write has replaced the whole text with its author's, which came from the last write that the author had seen.
+  const kept: Edit[] = [];
+  for (const edit of edits.toSorted(compareByWallClock).reverse())
+    if (kept.length === 0 || hasSeenEdit(kept.at(-1)!.seen, edit)) kept.push(edit);
+  const isKept = new Set(kept.reverse());
+  const losses = edits.flatMap((lost) => {
+    const winner = kept[firstIndexWhere(kept.length, (index) => compareByWallClock(kept[index]!, lost) > 0)];
+    return winner && !isKept.has(lost) ? { lost, winner } : [];
+  });
+  // The words of each side of the latest partition that has cost any get its colour.
+  const loss = losses.findLast(({ lost, winner }) => facts.partitionsBetween(lost, winner));
+  const partitions = (loss && facts.partitionsBetween(loss.lost, loss.winner)) ?? [];
   const rivals = partitions.slice(0, MAX_SHOWN_SIDES).sort((a, b) => leftEdgeOf(activity, a) - leftEdgeOf(activity, b));
-  const merges = losses.length > 0 ? ' Yjs and Automerge merge concurrent edits.' : '';
-  return {
-    says:
-      additions.length === 0
-        ? say`Type into one text together, and see what three ways of merging make of it.`
-        : say`${lossOf(losses, 'edit')}${[merges]}`,
-    panel: { kind: 'texts', ...text, sides: [side], rivals, seenByRivals },
+  const causes = causesOf(losses.map(({ lost, winner }) => conflictOf(facts, lost, winner)));
+  const sentence = (): Words => {
+    if (edits.length === 0) return say`Type into one text together, and see what three ways of merging make of it.`;
+    if (losses.length === 0) return say`No writes were concurrent, so last write wins has lost nothing.`;
+    return say`${[causes]} made last write wins lose ${[counted(losses.length, 'edit')]}. Yjs and Automerge merge concurrent edits.`;
   };
-}
-
-/** The last write has replaced the whole text with its author's, which came from the last write that the author had seen. */
-function keptByLastWrite(additions: readonly Addition[]): ReadonlySet<EditId> {
-  const chain: Addition[] = [];
-  for (const addition of additions.toSorted(byTimestamp).reverse())
-    if (chain.length === 0 || hasSeenEdit(chain.at(-1)!.edit.seen, addition.edit)) chain.push(addition);
-  return new Set(chain.map(({ thing }) => thing.id));
+  const seenByRivals = loss ? [loss.lost.seen, loss.winner.seen] : [];
+  return { says: sentence(), panel: { kind: 'texts', ...text, sides: [side], rivals, seenByRivals } };
 }
 
 function mergedListView(facts: LiveFacts, { ids, seen }: Side): LensView {
-  const additions = facts.additions.filter(({ edit }) => hasSeenEdit(seen, edit));
-  const things = additions.map(({ thing }) => thing);
-  const losses = lossesAmong(facts, additions, facts.replicaAfter('lww', seen) ?? new Set());
-  const newestLoss = losses.at(-1);
-  const tones = newestLoss?.winner
-    ? rivalsOf(facts, additions, newestLoss, newestLoss.winner)
-    : new Map<EditId, Tone>();
-  const [lww, yjs, automerge] = LIST_ENGINES.map((engine) => {
-    const replica = facts.replicaAfter(engine, seen);
-    const summary = replica && summaryOf(things, engine, replica, MAX_SHOWN_THINGS);
-    return summary && { ...summary, newest: summary.newest.map((each) => ({ ...each, tone: tones.get(each.id) })) };
+  const list = facts.listWith([seen]);
+  const replicas = enginesOf(facts.activity).map((engine) => {
+    const marked = list?.listAt(engine, seen) ?? null;
+    if (!list || !marked) return { engine, list: null, storedBytes: 0 };
+    const storedBytes = engine === 'lww' ? list.lww.storedBytesAt(seen) : facts.storedBytesOf(engine);
+    return { engine, list: marked, storedBytes };
   });
-  // Whoever has an author's last edit has all of that author's.
-  const lastOfEach = [...new Map(additions.map(({ edit }) => [edit.author.node, edit])).values()];
-  const panel: ReplicasPanel = {
-    kind: 'replicas',
-    replicas: { lww: lww ?? null, yjs: yjs ?? null, automerge: automerge ?? null },
-    isAutomergeReplayed: !facts.activity.phonesRunAutomerge,
-    upToDateCount: ids.filter((id) => lastOfEach.every((edit) => facts.has(id, edit))).length,
-    nodeCount: ids.length,
-  };
-  const conflict: ShownConflict | undefined = newestLoss?.winner && {
-    loser: newestLoss.thing,
-    winner: newestLoss.winner.thing,
-    cause: newestLoss.cause,
-    partitions: newestLoss.partitions,
-  };
-  const marked = lww?.newest.filter(({ fate, tone }) => fate === 'lost' || tone !== undefined) ?? [];
+  // A node that has an author's last edit has all of that author's.
+  const edits = facts.edits.filter(({ edit }) => hasSeenEdit(seen, edit));
+  const lastOfEach = [...new Map(edits.map(({ edit }) => [edit.author.node, edit])).values()];
+  const behindCount = ids.filter((id) => !lastOfEach.every((edit) => facts.has(id, edit))).length;
+  const panel: ReplicasPanel = { kind: 'replicas', replicas, behindCount, nodeCount: ids.length };
+  const lww = replicas[0]!.list;
+  if (!list || !lww) return { says: say`This page is catching up with the class’s edits.`, panel };
+  if (edits.length === 0)
+    return { says: say`Each node merges the same list in three ways. Put your thing on it.`, panel };
+
+  const wrong = [...lww.present, ...lww.absent].filter(({ thing, mark }) => mark !== 'right' && !isSharedThing(thing));
+  const conflicts = conflictsOf(facts, list, seen, new Set(wrong.map(({ thing }) => thing)));
+  const conflict = conflicts.at(-1);
   return {
-    says:
-      things.length === 0
-        ? say`Each node merges the same list in three ways. Add a thing, and see which of them keep it.`
-        : say`${lossOf(losses, 'thing')}${librariesOf(panel, things.length)}`,
+    says: sentenceOf(lww, conflicts, panel),
     panel,
     ...(conflict && { conflict }),
-    held: newestOfEachAuthor(
-      conflict ? [...marked, { ...conflict.winner, tone: tones.get(conflict.winner.id) }] : marked,
-    ),
   };
 }
 
-/** Colours the things that the loser's side and the winner's have added without hearing of the other. */
-function rivalsOf({ activity }: LiveFacts, additions: readonly Addition[], loss: Loss, winner: Addition) {
-  const sideOf = ({ thing: { by } }: Addition) => loss.partitions.find((ids) => ids.includes(by)) ?? [by];
-  const [losers, winners] = [sideOf(loss), sideOf(winner)];
-  const isLoserLeft = leftEdgeOf(activity, losers) <= leftEdgeOf(activity, winners);
-  const tones = new Map<EditId, Tone>();
-  for (const { edit, thing } of additions) {
-    if (losers.includes(thing.by) && areConcurrent(edit, winner.edit))
-      tones.set(thing.id, isLoserLeft ? 'blue' : 'pink');
-    if (winners.includes(thing.by) && areConcurrent(edit, loss.edit))
-      tones.set(thing.id, isLoserLeft ? 'pink' : 'blue');
+/** For each of these things, how its owner's last move was lost. The newest comes last. */
+function conflictsOf(facts: LiveFacts, list: SharedList, seen: VersionVector, things: ReadonlySet<string>) {
+  const lostEdits = [...list.lastMovesAt(seen).values()].flatMap(({ thing, edit }) => (things.has(thing) ? edit : []));
+  const conflicts: ShownConflict[] = [];
+  // Each write builds on one with an earlier timestamp. So a move was beaten by the next write of those that have stayed.
+  let winner: Write | null = list.lww.winnerAt(seen);
+  for (const lost of lostEdits.sort(compareByWallClock).reverse()) {
+    while (winner?.base && compareByWallClock(winner.base.move.edit, lost) > 0) winner = winner.base;
+    if (winner && winner.move.edit !== lost) conflicts.unshift(conflictOf(facts, lost, winner.move.edit));
   }
-  return tones;
+  return conflicts;
 }
 
-const newestOfEachAuthor = (things: readonly ShownThing[]): ShownThing[] => [
-  ...new Map(things.map((thing) => [thing.by, thing])).values(),
-];
-
-const CAUSES: { readonly [Name in LossCause]: string } = {
-  partition: 'to a partition',
-  clock: 'to a wrong clock',
-  hops: 'to slow gossip',
-  away: 'to a phone’s absence',
-  unknown: 'to other writes',
-};
-
-/** The sentence has room for this many. */
-const MAX_NAMED_CAUSES = 2;
-
-/** A thing that last write wins lacks. */
-interface Loss extends Addition, Pick<ShownConflict, 'cause' | 'partitions'> {
-  /** The write that has beaten it. Only a liar's edit loses to none. */
-  readonly winner?: Addition;
+function conflictOf(facts: LiveFacts, lost: Edit, winning: Edit): ShownConflict {
+  const [loser, winner] = [lost.author.node, winning.author.node];
+  const headStartMs = facts.madeAt(winning) - facts.madeAt(lost);
+  if (headStartMs < -TIMING_ERROR_MS || hasSeenEdit(lost.seen, winning))
+    return { loser, winner, cause: 'clock', partitions: [] };
+  const wouldHaveArrived =
+    headStartMs > hopsBetween(facts.activity, loser, winner) * facts.activity.hopMs + TIMING_ERROR_MS;
+  const partitions = wouldHaveArrived ? facts.partitionsBetween(lost, winning) : null;
+  return { loser, winner, cause: partitions ? 'partition' : 'concurrency', partitions: partitions ?? [] };
 }
 
-function lossesAmong(facts: LiveFacts, additions: readonly Addition[], replica: ReadonlySet<EditId>): Loss[] {
-  const kept = additions.filter(({ thing }) => replica.has(thing.id)).sort(byTimestamp);
-  return additions.filter(({ thing }) => !replica.has(thing.id)).map((lost) => explain(facts, lost, kept));
+/** In a whole grid. Infinity if one of them has left. */
+function hopsBetween({ seats }: LiveClass, one: NodeId, other: NodeId): number {
+  const [a, b] = [one, other].flatMap((id) => seats.flatMap((seat, number) => (seat.id === id ? placeOf(number) : [])));
+  return a && b ? Math.abs(a.column - b.column) + Math.abs(a.row - b.row) : Infinity;
 }
 
-function lossOf(losses: readonly Loss[], unit: string): Words {
-  const causes = losses.map(({ cause }) => cause);
-  if (causes.length === 0) return say`No writes were concurrent, so last write wins has lost nothing.`;
-  const lost = counted(causes.length, unit);
-  const countOf = (cause: LossCause) => causes.filter((each) => each === cause).length;
-  // It names the causes of the newest losses, which are those in sight.
-  const named = [...new Set(causes.toReversed())].slice(0, MAX_NAMED_CAUSES);
-  if (named.length === 1) return say`Last write wins lost ${[`${lost} ${CAUSES[named[0]!]}`]}.`;
-  const shares = named.map((cause) => `${countOf(cause)} ${CAUSES[cause]}`).join(', ');
-  const isAll = causes.every((cause) => named.includes(cause));
-  return say`Last write wins lost ${[`${lost}${isAll ? ':' : ', among them'} ${shares}`]}.`;
+/** A partition only makes more edits concurrent, so it's no cause of its own here. */
+function causesOf(conflicts: readonly ShownConflict[]): string {
+  const clockCount = conflicts.filter(({ cause }) => cause === 'clock').length;
+  if (clockCount === 0) return 'Concurrent edits';
+  return clockCount === conflicts.length ? 'A wrong clock' : 'Concurrency and a wrong clock';
 }
 
-const byTimestamp = (a: Addition, b: Addition) => compareByWallClock(a.edit, b.edit);
-
-/** Each write appends to the list that its author had. So a lost thing was beaten by the next write that has stayed. */
-function explain(facts: LiveFacts, lost: Addition, keptByTimestamp: readonly Addition[]): Loss {
-  const next = firstIndexWhere(keptByTimestamp.length, (index) => byTimestamp(keptByTimestamp[index]!, lost) > 0);
-  const winner = keptByTimestamp[next];
-  // An honest author doesn't leave out the latest write that it has seen.
-  if (winner === undefined || hasSeenEdit(winner.edit.seen, lost.edit))
-    return { ...lost, cause: 'unknown', partitions: [] };
-  const wasReallyLater = facts.madeAt(lost.edit) > facts.madeAt(winner.edit) + TIMING_ERROR_MS;
-  if (wasReallyLater || hasSeenEdit(lost.edit.seen, winner.edit))
-    return { ...lost, winner, cause: 'clock', partitions: [] };
-  const gap = facts.gapBetween(lost.edit, winner.edit);
-  return { ...lost, winner, cause: gap.kind, partitions: gap.kind === 'partition' ? gap.partitions : [] };
-}
-
-/** Only names the libraries that have every thing. The cards say what the others lack. */
-function librariesOf({ replicas: { yjs, automerge } }: ReplicasPanel, thingCount: number): Words {
-  const names = Object.entries({ Yjs: yjs, Automerge: automerge }).flatMap(([name, replica]) =>
-    replica?.counts.kept === thingCount ? name : [],
+function sentenceOf(lww: MarkedList, conflicts: readonly ShownConflict[], { replicas }: ReplicasPanel): Words {
+  const faults = (['missing', 'back'] as const).flatMap((mark) =>
+    countOf(lww, mark) > 0 ? `${countOf(lww, mark)} ${mark}` : [],
   );
-  if (names.length === 0) return [];
-  return say` ${[listed(names)]} kept ${[thingCount === 1 ? 'it' : thingCount === 2 ? 'both' : `all ${thingCount}`]}.`;
+  const first =
+    faults.length === 0
+      ? 'Last write wins has the right things on its list.'
+      : `${causesOf(conflicts)} left last write wins with ${faults.join(', ')}.`;
+  // It only names the libraries that have lost nothing, and agree with the first. The lists say the rest.
+  const whole = replicas.flatMap(({ engine, list }) => {
+    const isWhole = engine !== 'lww' && list?.absent.length === 0;
+    if (!isWhole || countOf(list, 'back') + countOf(list, 'not given') > 0) return [];
+    return { name: LIST_ENGINE_NAMES[engine], duplicateCount: countOf(list, 'duplicate') };
+  });
+  const duplicateCount = whole[0]?.duplicateCount;
+  if (duplicateCount === undefined) return [first];
+  const names = listed(whole.flatMap((each) => (each.duplicateCount === duplicateCount ? each.name : [])));
+  return duplicateCount === 0
+    ? [`${first} ${names} got all of it right${faults.length === 0 ? ', too' : ''}.`]
+    : [`${first} ${names} lost nothing, but made ${counted(duplicateCount, 'duplicate')}.`];
 }

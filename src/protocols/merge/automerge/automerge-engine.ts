@@ -78,6 +78,8 @@ export class AutomergeEngine extends MergeEngine {
   readonly #editsByOperation = new Map<string, EditId>();
   /** The edit that made each change, by the change's hash. Null for a change that creates a field's object. */
   readonly #editByHash = new Map<string, EditId | null>();
+  /** By actor: the hashes of its changes. One that repeats a number would corrupt the document. */
+  readonly #hashesByActor = new Map<string, Set<string>>();
   /**
    * Edits of texts that the document doesn't have yet, or null outside `inTransaction`. Automerge reads a whole text
    * whenever it receives changes, however few, so it's given all edits of one message at once.
@@ -210,7 +212,10 @@ export class AutomergeEngine extends MergeEngine {
     const deferredEdits = this.#deferredEdits?.splice(0) ?? [];
     if (deferredEdits.length === 0 || this.#applyTextEdits(deferredEdits)) return;
     // One of the waiting changes is forged. Adding them one by one shows which.
-    for (const { change } of deferredEdits) this.#editByHash.delete(change.hash);
+    for (const { change } of deferredEdits) {
+      this.#editByHash.delete(change.hash);
+      this.#hashesByActor.get(change.actor)!.delete(change.hash);
+    }
     for (const received of deferredEdits) this.#applyReceived(received);
   }
 
@@ -302,10 +307,10 @@ export class AutomergeEngine extends MergeEngine {
   }
 
   /**
-   * Whether a change can be applied: it's new, is by the edit's author, only depends on changes that the author had
+   * Whether a change can be applied: it's the next one of the edit's author, only depends on changes that the author had
    * seen, and only touches the edit's field. One that inserts an item does nothing else.
    */
-  #isApplicable({ author, action, seen }: Edit, { actor, hash, deps, ops }: DecodedChange): boolean {
+  #isApplicable({ author, action, seen }: Edit, { actor, seq, hash, deps, ops }: DecodedChange): boolean {
     const field = documentKeyOf(action);
     const isInField = ({ obj, key }: DecodedChange['ops'][number]) =>
       action.do === 'set' || action.do === 'increment' ? obj === ROOT && key === field : obj === objectIdOf(field);
@@ -315,6 +320,7 @@ export class AutomergeEngine extends MergeEngine {
     };
     return (
       actor === actorIdOf(replicaKeyOf(author)) &&
+      seq === (this.#hashesByActor.get(actor)?.size ?? 0) + 1 &&
       deps.every(isSeen) &&
       !this.#editByHash.has(hash) &&
       ops.every(isInField) &&
@@ -358,9 +364,11 @@ export class AutomergeEngine extends MergeEngine {
     const { action } = edit;
     const id = editIdOf(edit);
     this.#editByHash.set(hash, id);
+    const actor = actorIdOf(replicaKeyOf(edit.author));
+    this.#hashesByActor.set(actor, (this.#hashesByActor.get(actor) ?? new Set<string>()).add(hash));
     this.#placeholders.remember(edit);
     if (action.do === 'set' || action.do === 'add') {
-      const { ops, startOp, actor } = decode();
+      const { ops, startOp } = decode();
       for (const offset of ops.keys()) this.#editsByOperation.set(`${startOp + offset}@${actor}`, id);
     }
     // A counter only stores the sum of its increments, not who made them.
@@ -495,7 +503,7 @@ function readChange(
 }
 
 /** An Automerge actor id, for a replica's key or for the name of the field whose object the actor creates. */
-function actorIdOf(name: string): string {
+export function actorIdOf(name: string): string {
   return hex(encodeBody(name));
 }
 

@@ -18,7 +18,7 @@ import { replicaKeyOf, type Replica } from '../../../node/replica.ts';
  * The document's client id while it isn't writing. A document that receives updates with its own id switches to a
  * random one, and that would happen whenever a replica is rebuilt from its stored edits.
  */
-const NO_CLIENT = 0;
+export const NO_CLIENT = 0;
 
 /** How an application counts, because Yjs has no counter of its own. */
 type CounterStyle =
@@ -248,7 +248,7 @@ function itemsDeletedFrom(text: Y.Text, transaction: Y.Transaction): Y.Item[] {
  * Runs `change`, and returns the update that it made. The listener is only there meanwhile, because while there is one,
  * Yjs also encodes every update that it receives.
  */
-function captureUpdate(doc: Y.Doc, change: () => void): Uint8Array | null {
+export function captureUpdate(doc: Y.Doc, change: () => void): Uint8Array | null {
   const updates: Uint8Array[] = [];
   const listener = (update: Uint8Array) => updates.push(update);
   doc.on('update', listener);

@@ -2,34 +2,38 @@ import wasm from '@automerge/automerge/automerge.wasm?url';
 import * as automerge from '@automerge/automerge/slim';
 import type * as Y from 'yjs';
 
-/** A list in Yjs, and the same one in bare Automerge. Each item carries its change, so Automerge needs no network. */
-
-interface Item {
-  readonly name: string;
-  readonly change: Uint8Array;
-}
-
-const SHOWN_ITEMS = 8;
+/** A list in Yjs, and the same one in bare Automerge. Automerge's changes travel in a second Yjs array, so it needs no network. */
 
 export async function openList(doc: Y.Doc) {
   await automerge.initializeWasm(wasm);
   // All tabs make the same first change, as Automerge's manual advises.
-  const first = automerge.change(automerge.init<{ names: string[] }>({ actor: '00' }), { time: 0 }, (draft) => {
-    draft.names = [];
-  });
+  const first = automerge.change(
+    automerge.init<{ names: automerge.ImmutableString[] }>({ actor: '00' }),
+    { time: 0 },
+    (draft) => {
+      draft.names = [];
+    },
+  );
   let merged = automerge.clone(first);
-  const items = doc.getArray<Item>('things');
-  const lineOf = (name: string) => Object.assign(document.createElement('li'), { textContent: name });
-  items.observe(({ delta }, { local }) => {
-    const changes = delta.flatMap(({ insert = [] }) => (insert as Item[]).map(({ change }) => change));
-    if (!local) [merged] = automerge.applyChanges(merged, changes);
-    document.querySelector('ol')!.replaceChildren(...merged.names.slice(-SHOWN_ITEMS).map(lineOf));
+  const [things, changes] = [doc.getArray<string>('things'), doc.getArray<Uint8Array>('changes')];
+  const lineOf = (name: unknown) => Object.assign(document.createElement('li'), { textContent: String(name) });
+  changes.observe(({ delta }, { local }) => {
+    const news = delta.flatMap(({ insert = [] }) => insert as Uint8Array[]);
+    if (!local) [merged] = automerge.applyChanges(merged, news);
+    document.querySelector('ol')!.replaceChildren(...merged.names.map(lineOf));
   });
   return {
-    add(name: string): void {
-      merged = automerge.change(merged, ({ names }) => void names.push(name));
-      items.push([{ name, change: automerge.getLastLocalChange(merged)! }]);
+    move(name: string, isOn: boolean): void {
+      merged = automerge.change(merged, ({ names }) => {
+        if (isOn) names.push(new automerge.ImmutableString(name));
+        else automerge.deleteAt(names, merged.names.map(String).indexOf(name));
+      });
+      doc.transact(() => {
+        if (isOn) things.push([name]);
+        else things.delete(things.toArray().indexOf(name));
+        changes.push([automerge.getLastLocalChange(merged)!]);
+      });
     },
-    count: () => merged.names.length,
+    count: () => changes.length,
   };
 }

@@ -54,8 +54,8 @@ window.loadList = async () => void (list = await (await import('./list.ts')).ope
 
 window.writingTab = {
   links: () => [...(provider.room?.webrtcConns.values() ?? [])].filter(({ connected }) => connected).length,
-  addThing: () => list!.add(`thing ${list!.count()}`),
-  thingCount: () => list?.count() ?? null,
+  moveThing: (isOn) => list!.move(`thing ${doc.clientID}`, isOn),
+  moveCount: () => list?.count() ?? null,
   write(key) {
     const at = trueTime();
     entries.set(key, chat);

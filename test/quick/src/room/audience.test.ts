@@ -12,7 +12,7 @@ const NEW = { newField: 'for the teacher' };
 
 test.for([
   BLANK_LAB,
-  { kind: 'live', unplugged: [], links: [] },
+  { kind: 'live', seats: [{ id: testNodeId(1), thing: 0, ...NEW }], unplugged: [], links: [] },
   { kind: 'exercise', exercise: { kind: 'puzzle', name: 'one' } },
 ])('NET-13 no student gets a new field, with an activity of the kind $kind', (activity) => {
   const lesson = { ...NO_LESSON, ...NEW, activity: { ...activity, ...NEW } };

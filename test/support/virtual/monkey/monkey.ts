@@ -244,8 +244,8 @@ class Monkey {
       const { activity, live } = session.snapshot;
       if (live) {
         if (live.shares === 'text') page.edit({ do: 'type', key: TEXT_KEY, position: 0, text: 'so ' });
-        else if (live.offers[0]) page.addThing(live.offers[0]);
-        return `${student.title} adds to the ${live.shares}`;
+        else page.moveThing(live.thing?.isOn ? 'off' : 'on');
+        return `${student.title} edits the ${live.shares}`;
       }
       if (activity?.phase !== 'ask') return undefined;
       session.answer(activity.answers[pick % activity.answers.length]!);

@@ -3,13 +3,13 @@
   import { counted } from '#src/lesson/lab-kit/wording.ts';
   import type { TextsPanel } from '#src/lesson/observer/live/live-view.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import { LIST_ENGINES } from '#src/protocols/board/shared-list.ts';
   import { isTextEdit, TEXT_FIELD_ID } from '#src/protocols/board/shared-text.ts';
   import { compare, type Comparison } from '#src/protocols/merge/comparison/comparison.ts';
   import { type Edit, hasSeenEdit } from '#src/protocols/merge/edit.ts';
   import type { VersionVector } from '#src/node/replica.ts';
   import type { EngineName } from '#src/protocols/merge/engine.ts';
   import { failureSentence } from '#src/protocols/merge/words.ts';
+  import { LIST_ENGINE_NAMES, LIST_ENGINES } from '#src/room/live/live-class.ts';
   import type { Cast } from '#src/room/slides/words.ts';
   import Boundary from '../../../../ui/Boundary.svelte';
   import { classAuthors, colouredBySide } from '../../../../views/board/authors.ts';
@@ -17,7 +17,6 @@
   import { Replays } from '../../../../views/board/comparison/replays.ts';
   import type { ResultRow } from '../../../../views/board/comparison/result-row.ts';
   import { verdictWords } from '../../../../views/board/comparison/verdicts.ts';
-  import { LIST_ENGINE_WORDS } from '../../../../views/live/tiles.ts';
   import Wall from '../../../../views/marks/Wall.svelte';
   import OfferedCrdts from './OfferedCrdts.svelte';
   import { alignedWithYjs } from './text-replays.ts';
@@ -123,7 +122,7 @@
       {#each LIST_ENGINES as engine (engine)}
         {const result = $derived(field?.results[comparisons![0]!.engines.indexOf(engine)])}
         <TextColumn
-          name={LIST_ENGINE_WORDS[engine].name}
+          name={LIST_ENGINE_NAMES[engine]}
           kind={engine === 'yjs' ? 'what the phones show' : 'replayed on this page'}
           verdict={result && { ...verdictWords(engine, 'text', result, authorOf), verdict: result.verdict }}
           parts={result?.versions[0]}

@@ -38,7 +38,7 @@ class Class {
   constructor(
     size: number,
     screen: Partial<StudentScreen>,
-    { seed = 1, handVotes = false, habit = null as Habit | null } = {},
+    { seed = 1, handVotes = false, habits = false, habit = null as Habit | null } = {},
   ) {
     this.#screen = {
       live: null,
@@ -53,7 +53,9 @@ class Class {
     const people = Array.from({ length: size }, (_, seat) => this.#person(seat, habit));
     const random = new Random(seed);
     this.#cancels = [
-      ...people.map((person, seat) => startStudentRoutines(person, seat, () => size, random, this.time, { handVotes })),
+      ...people.map((person, seat) =>
+        startStudentRoutines(person, seat, () => size, random, this.time, { handVotes, habits }),
+      ),
       startTakingTurns(() => people, random, this.time),
     ];
   }
@@ -88,7 +90,7 @@ class Class {
         if (action.do === 'erase')
           this.text = text.slice(0, action.position) + text.slice(action.position + action.count);
       },
-      addThing: (name) => act('thing', name),
+      moveThing: (kind, shared) => act('thing', shared ?? kind),
       setCut: (other, isCut) => act(isCut ? 'cut' : 'mend', other),
       pullPlug: (victim) => {
         act('pull', victim);
@@ -104,7 +106,10 @@ class Class {
   }
 }
 
-const LIVE = { textEdition: null, live: { offers: ['cake', 'bike'], neighbourIds: [testNodeId(0)] } };
+const LIVE = {
+  textEdition: null,
+  live: { moves: { own: 'on', mayMove: false } as const, neighbourIds: [testNodeId(0)] },
+};
 
 const only = (kind: string, acts: readonly Act[]) => acts.filter((act) => act.kind === kind);
 const seatsOf = (acts: readonly Act[]) => [...new Set(acts.map(({ seat }) => seat))];
@@ -121,7 +126,7 @@ test('they take seconds to answer, and don’t all do so at once', () => {
 });
 
 test('they do nothing that the page doesn’t offer', () => {
-  expect(new Class(28, { live: { offers: [], neighbourIds: [] } }).run(5 * MINUTE_MS)).toEqual([]);
+  expect(new Class(28, { live: { moves: null, neighbourIds: [] } }).run(5 * MINUTE_MS)).toEqual([]);
 });
 
 test('the same seed gives the same lesson, and another seed another', () => {
@@ -229,7 +234,10 @@ describe('in the live class’s text', () => {
 });
 
 test('in the live class, they add one thing at a time, and mend each link before they cut the next', () => {
-  const live = { offers: ['cake', 'bike'], neighbourIds: [REAL_STUDENT, testNodeId(1), testNodeId(2)] };
+  const live = {
+    moves: { own: 'on', mayMove: false } as const,
+    neighbourIds: [REAL_STUDENT, testNodeId(1), testNodeId(2)],
+  };
   const acts = new Class(28, { live }).run(3 * MINUTE_MS);
   const times = only('thing', acts).map(({ atMs }) => atMs);
   expect(times.length).toBeGreaterThan(30);
@@ -237,6 +245,15 @@ test('in the live class, they add one thing at a time, and mend each link before
   const faults = acts.filter(({ kind }) => kind !== 'thing');
   expect(kindsOf(faults).slice(0, 4)).toEqual(['cut', 'mend', 'cut', 'mend']);
   expect(faults.filter(({ what }) => what === REAL_STUDENT)).toEqual([]);
+});
+
+test('like a real class, all of them tap, and they only move things to the front in the second round', () => {
+  const students = new Class(28, LIVE, { habits: true });
+  const tapped = (acts: readonly Act[]) => new Set(only('thing', acts).map(({ what }) => what));
+  const firstSeconds = students.run(3_000);
+  expect([seatsOf(firstSeconds).length, tapped(firstSeconds)]).toEqual([28, new Set(['on'])]);
+  const live = { ...LIVE.live, moves: { own: 'off', mayMove: true } as const };
+  expect(tapped(students.run(5_000, { live }))).toEqual(new Set(['off', 'pizza', 'guitar', 'umbrella']));
 });
 
 test('if they may, one pulls the leader’s plug', () => {

@@ -89,7 +89,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['signaling', 60, signaling.SIGNALING_VERSION, 'a18bbb45a90adce5'] as const),
+    ...(['signaling', 61, signaling.SIGNALING_VERSION, 'a07491950f9f0fcb'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { runToEnd } from '#client/platform/time/slices.ts';
 import { describe, expect, test, vi } from 'vitest';
 import { boardProtocolOf, type Board } from '#src/protocols/board/board.ts';
 import { CrdtEngine } from '#src/protocols/merge/crdt/crdt-engine.ts';
@@ -140,6 +141,21 @@ describe('an edit', () => {
       expect(at(cluster, index).seen).toEqual(new Map([[`${idOf(cluster, 0)}/1`, 3]]));
     }
     expect(at(cluster, 1).edit(add('d')).edit).toBe(`${idOf(cluster, 1)}/2/1`);
+  });
+
+  test('BOARD-3 a long board comes back in steps, takes no edit meanwhile, and then gets what it has missed', () => {
+    const cluster = unlinked(2, [CRDT]);
+    link(cluster, [0, 1]);
+    write(cluster, 0, ...Array.from({ length: 1_200 }, (_, nth) => add(`${nth}`)));
+    cluster.time.runFor(5_000);
+    cluster.members[1]!.crash();
+    write(cluster, 0, add('missed'));
+    cluster.restart(1, /* keepDisk */ true);
+    expect(at(cluster, 1).records.length).toBeLessThan(1_200);
+    expect(() => at(cluster, 1).edit(add('early'))).toThrow('still reading its disk');
+    link(cluster, [0, 1]);
+    cluster.time.runFor(5_000);
+    expect([at(cluster, 1).isLoading, itemsAt(cluster, 1)]).toEqual([false, itemsAt(cluster, 0)]);
   });
 
   test('costs its receiver no write of its own', () => {
@@ -530,7 +546,9 @@ describe('the disk', () => {
     });
     for (let from = 0; from < edits.length; from += 100) {
       const board = open();
-      expect(board.load().unsigned).toEqual(edits.slice(0, from).map((edit) => ({ edit, bytes: encodeEdit(edit) })));
+      expect(runToEnd(board.load()).unsigned).toEqual(
+        edits.slice(0, from).map((edit) => ({ edit, bytes: encodeEdit(edit) })),
+      );
       for (const edit of edits.slice(from, from + 100)) board.storeOwnEdit(encodeEdit(edit));
     }
     expect(disk.keys('').length).toBeLessThan(30);

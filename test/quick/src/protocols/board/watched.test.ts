@@ -177,6 +177,21 @@ describe('WATCHED-4 a node that lies', () => {
     },
   );
 
+  test('doesn’t make the page rebuild a long log in one go by forking', () => {
+    const { cluster, page, liar, board, showPage, showPeers } = lying();
+    for (let nth = 0; nth < 12; nth++) {
+      write(cluster, 0, ...Array<BoardAction>(100).fill(plus(1)));
+      page.watch();
+    }
+    page.watch(2_000);
+    showPage(signedBatch(liar, [{ action: plus(1) }]));
+    showPeers(signedBatch(liar, [{ action: plus(2) }]));
+    board.log.dropForked();
+    expect(board.edits.length).toBeLessThan(700);
+    while (board.log.catchUp());
+    expect(board.edits).toHaveLength(4 + 1_200);
+  });
+
   // Its honest edit counts, too.
   test.each<[string, number, (nth: number) => BoardAction, number]>([
     ['letters', 50, () => type(0, 'x'.repeat(1_000)), OBSERVED_NODE_LIMITS.letters / 1_000],

@@ -1,5 +1,5 @@
 import * as automerge from '@automerge/automerge';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { AutomergeEngine, MAX_FIELDS_PER_REPLICA } from '#src/protocols/merge/automerge/automerge-engine.ts';
 import { clientIdOf, YjsEngine } from '#src/protocols/merge/yjs/yjs-engine.ts';
 import { MergeClass, newcomer, type MakeEngine, type Member } from '../../../../support/merge/merge-class.ts';
@@ -28,7 +28,7 @@ describe.each([
   ['yjs', onYjs],
   ['automerge', onAutomerge],
 ])('%s', (_, make) => {
-  test('LIST-1 an update that removes an item is refused if its edit claims to insert one', () => {
+  test('MERGE-3 an update that removes an item is refused if its edit claims to insert one', () => {
     const mesh = two(make);
     mesh.editAndSync(1, insert(0, 'cake'));
     const { edit, operation } = mesh.at(0).edit(drop(0));
@@ -139,6 +139,18 @@ describe('Automerge', () => {
     mesh.at(0).edit(remove('milk'));
     mesh.meet();
     expect(atoms(mesh.at(0).engine, 'set')).toEqual(['1.1#0']);
+  });
+
+  test('a change that repeats its author’s number is refused before it can corrupt the document', () => {
+    const init = vi.fn(automerge.init);
+    const { engine } = newcomer((world) => new AutomergeEngine(world, { ...automerge, init } as typeof automerge));
+    const [first, repeated] = ['cake', 'bike'].map((item) => two(onAutomerge).at(0).edit(insert(0, item)));
+    engine.receive(first!.edit, first!.operation!);
+    init.mockClear();
+    expect([engine.receive({ ...repeated!.edit, number: 2 }, repeated!.operation!), init.mock.calls]).toEqual([
+      false,
+      [],
+    ]);
   });
 
   test('a forged change among others of one message is dropped, and the rest count', () => {

@@ -17,6 +17,7 @@ import { tries } from '../../../../support/tries.ts';
 const seatsOf = (count: number, change: (seat: number) => Partial<GridSeat> = () => ({})): GridSeat[] =>
   Array.from({ length: count }, (_, seat) => ({
     id: testNodeId(seat),
+    thing: seat,
     state: 'awake',
     isDown: false,
     ...change(seat),
