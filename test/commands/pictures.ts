@@ -64,12 +64,12 @@ async function film(teacher: Teacher): Promise<Frame[]> {
   await add(1, 1);
   for (let hop = 0; hop < 6; hop++) await shoot(FRAME_MS, FRAME_MS / 2);
   await shoot(1_600, spreadMs);
-  await page.keyboard.press('m');
   const middle = seats.map((_, row) => at(row, 3));
   for (const student of middle) {
     await student.call('unplug');
     await shoot(700, 1_000);
   }
+  await page.keyboard.press('m');
   await at(1, 1).run(({ live }) => live.remove());
   await shoot(700, 1_000);
   for (const row of [0, 2, 3]) {

@@ -175,7 +175,9 @@ test('each lens of a split live class fits the projector and a phone, with long 
   await sees(page, 'own-live-sentence');
   const lastButton = (await button(page, LIVE.toFront('umbrella')).boundingBox())!;
   expect(lastButton.y + lastButton.height).toBeLessThanOrEqual(553);
-  await sees(page, 'own-live-leader', ...(name === student.shows.self.name ? [] : [name]));
+  // A long name is shortened, so that the term stays in sight.
+  const beginning = name === student.shows.self.name ? 'You' : name.slice(0, 3);
+  expect(await part(page, 'own-live-leader').textContent()).toMatch(new RegExp(`${beginning}.*in term \\d+`));
   expect(await faultsOn(page, 'phone')).toEqual([]);
   await page.setViewportSize(SMALL);
 });

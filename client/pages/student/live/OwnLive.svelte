@@ -28,6 +28,7 @@
   const leader = $derived(peers.find(({ id }) => id === view.election?.leader));
   const nodeOf = (id: NodeId) => (id === self.id ? self : peers.find((peer) => peer.id === id));
   const nameOf = (id: NodeId) => nodeOf(id)?.name ?? 'Somebody';
+  const shortNameOf = (id: NodeId) => fitText(nameOf(id), 80, 14);
 
   /** Why the student's last cut or pull was refused. It takes the sentence's place for a moment. */
   let refusal = $state<string | null>(null);
@@ -94,7 +95,7 @@
         {/if}
       {:else}
         <div>
-          <p class="truncate" data-testid="own-live-leader">{leaderSentence(view.election, self.id, nameOf)}</p>
+          <p class="truncate" data-testid="own-live-leader">{leaderSentence(view.election, self.id, shortNameOf)}</p>
           <ul class="flex-row" aria-label="Your vector clock">
             <li aria-hidden="true">Vector</li>
             {#each entryIds.slice(0, MAX_SHOWN_ENTRIES) as id (id)}

@@ -3,6 +3,7 @@
   import { otherEnd } from '#src/room/live/hops.ts';
   import type { LiveLink } from '#src/room/live/live-class.ts';
   import { placeOf } from '#src/room/live/seating.ts';
+  import { fitText } from '#src/room/slides/text-width.ts';
   import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import { scissorsPiece } from '../../../views/live/tiles.ts';
   import NodeMark from '../../../views/marks/NodeMark.svelte';
@@ -49,7 +50,9 @@
         <NodeMark look={peer.plugged ? 'joined' : 'unplugged'} face={peer.face} radius={15} />
         <Marks marks={faultMarks(neighbour)} />
       </svg>
-      <span class={['truncate', { alarm: link.isSlow }]}>{link.isSlow ? 'slow' : peer.name}</span>
+      <span class={['truncate', { alarm: link.isSlow }]} title={peer.name}>
+        {link.isSlow ? 'slow' : fitText(peer.name, 62, 13)}
+      </span>
     </button>
   {/each}
 </div>

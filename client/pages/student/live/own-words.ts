@@ -1,5 +1,6 @@
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { countOf, type MarkedList } from '#src/protocols/list/marks.ts';
+import { fitText } from '#src/room/slides/text-width.ts';
 import type { MissingList } from '../../../session/student/live/own-list.ts';
 import type { OwnLiveView } from '../../../session/student/live/tab-live.ts';
 import type { StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
@@ -33,7 +34,7 @@ export function ownSentence({ self, imposedFaults }: StudentSnapshot, view: OwnL
       : 'Now anybody may move one of the three shared things to the front.';
   return thing.isOn
     ? `Your ${thing.name} is on the list. Your node merges that list in three ways.`
-    : `You’re ${self.name}, and the ${thing.name} is yours. Put it on the list.`;
+    : `You’re ${fitText(self.name, 8, 1)}, and the ${thing.name} is yours. Put it on the list.`;
 }
 
 /** Null unless last write wins has got it wrong. */
