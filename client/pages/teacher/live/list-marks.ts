@@ -154,7 +154,7 @@ export function copiesMarks(panel: CopiesPanel, cast: Cast): Mark[] {
   const { library, insertions } = panel;
   const [{ width }, height] = [WHY_FRAME, 220];
   const titles = panel.isOrderedById ? ['comes first', 'comes later'] : ['the new item', 'the new item'];
-  const hasReplaced = insertions.some(({ replaced }) => replaced !== null);
+  const hasReplaced = insertions.some(({ replaced, before }) => replaced !== null && replaced.id !== before?.id);
   const columnCount = 2 + Number(library === 'yjs') + Number(hasReplaced);
   const xs = Array.from({ length: columnCount }, (_, column) => 176 + ((column + 0.5) * (width - 176)) / columnCount);
   return [
@@ -210,7 +210,8 @@ function insertionMarks(
     ...neighbour(after, xs[0]!, words.after, 'the front', words.front),
     ...item(copy, xs[1]!, title, tone),
     ...(words.before ? neighbour(before, xs[2]!, words.before, 'the end', 'null') : []),
-    ...(replaced ? item(replaced, xs.at(-1)!, `the old ${replaced.name}`) : []),
+    // The copy that was deleted is often the right origin, which is drawn already.
+    ...(replaced && replaced.id !== before?.id ? item(replaced, xs.at(-1)!, 'the copy it deleted') : []),
   ];
 }
 
