@@ -16,7 +16,7 @@ import { netSpent, rememberConnections, spentBy } from './spent.ts';
 /** The live class while 28 students each make a move as often as their phones allow. */
 
 const RUNS = 3;
-/** A little longer than a phone's wait, so that a late timer doesn't get the next move refused. */
+/** A little longer than a phone's wait, so that no move is refused. */
 const THING_EVERY_MS = MOVE_EVERY_MS + 500;
 
 const SLOWER = 4;
@@ -73,10 +73,11 @@ async function costOfEdit(side: Side) {
 
 /** Runs in the page. @param turn where in each period this tab comes, from 0 to 1 */
 async function makeMoves([count, turn, everyMs]: readonly [number, number, number]): Promise<void> {
-  const startedAt = performance.now();
-  for (let nth = 0; nth <= count; nth++) {
-    await new Promise((due) => setTimeout(due, startedAt + Math.min(count, nth + turn) * everyMs - performance.now()));
-    if (nth < count) window.writingTab!.moveThing(nth % 2 === 0);
+  const pass = (ms: number) => new Promise((due) => setTimeout(due, ms));
+  await pass(turn * everyMs);
+  for (let nth = 0; nth < count; nth++) {
+    window.writingTab!.moveThing(nth % 2 === 0);
+    await pass(everyMs);
   }
 }
 
