@@ -112,7 +112,7 @@ step('the clicker leads through both rounds and ‘Why?’, and each heal stops 
   await one.until('its removal', ({ live, self }) => !live.state().replicas.yjs!.includes(self().id as never));
   await tap(right[1]!);
   await next('Heal');
-  await words(one.page, 'Look at the projector').waitFor();
+  for (const { page } of students) await words(page, 'Look at the projector').waitFor();
   expect(await button(middle[0]!.page, LIVE.ownThing).isDisabled()).toBe(true);
   await allHave(4);
   await words(projector, 'Yjs and Automerge got all of it right.').waitFor();

@@ -54,7 +54,8 @@ test('nor is one while a wall stands that the teacher has built before the round
   const { room, players, activity, letPlay } = await heldRound('who-knew-what', 9, ({ teacher, students }) =>
     teacher.order(({ partition }) => partition([idsOf(students.slice(0, 1)), idsOf(students.slice(1))])),
   );
-  stopFollowing(room.students[0]!);
+  // With some seeds, the round begins without the student behind the wall. Either way, exactly one group is stuck.
+  stopFollowing(players.includes(room.students[0]!) ? room.students[0]! : players[0]!);
   await letPlay(players);
   await room.pass(2 * LONG_MS);
   expect(activity()).toMatchObject({ phase: 'play', isDisturbed: false, gone: [] });
