@@ -85,6 +85,11 @@ export class SharedList {
     return this.#leastEditCount >= editCount;
   }
 
+  /** Catches up if one step is enough, and returns whether it has. Otherwise it leaves the work to later steps. */
+  catchUpIfNear(editCount = this.records.length): boolean {
+    return !this.isFarBehind(editCount) && this.catchUp(editCount);
+  }
+
   /** Makes this node's own move in each library, and returns their updates. It must have caught up. */
   write(edit: Edit): EngineEffect[] {
     const move = moveOf(edit)!;

@@ -22,10 +22,10 @@ import {
 } from '../../../views/live/tiles.ts';
 import { arrowPaths } from '../../../views/marks/arrow.ts';
 import { pathThrough } from '../../../views/slides/layout/arrows.ts';
-import type { Ink, Mark } from '../../../views/slides/layout/marks.ts';
+import type { Mark } from '../../../views/slides/layout/marks.ts';
 import { facePiece, namePiece, row, textPiece } from '../../../views/slides/layout/pieces.ts';
 import { CLASS_FRAME, SMALL_CLASS_FRAME } from './grid.ts';
-import { text } from './text-marks.ts';
+import { card, CARD_GAP, text } from './card-marks.ts';
 
 /** Draws the list under the lens ‘Merge’: what each engine has made of it, and ‘Why?’. */
 
@@ -35,12 +35,6 @@ export const LEGEND_FRAME = { width: SMALL_CLASS_FRAME.width, height: HEIGHT - S
 export const WHY_FRAME = { width: 1204, height: HEIGHT };
 
 const PADDING = 10;
-const CARD_GAP = 8;
-
-function card(width: number, top: number, height: number, ink?: Ink): Mark {
-  const box = { left: 2, top: top + 2, right: width - 2, bottom: top + height - 2 };
-  return { kind: 'box', box, radius: 14, fill: 'paper', stroke: ink ?? 'faint', strokeWidth: ink ? 4 : 2 };
-}
 
 const bytesText = (count: number) => `${count.toLocaleString('en')} bytes`;
 

@@ -11,11 +11,11 @@ import { counted } from '#src/lesson/lab-kit/wording.ts';
 import type { Cast } from '#src/room/slides/words.ts';
 import { tilePiece, tileRows, tileStepFor } from '../../../views/live/tiles.ts';
 import { pathThrough } from '../../../views/slides/layout/arrows.ts';
-import type { Ink, Mark } from '../../../views/slides/layout/marks.ts';
+import type { Mark } from '../../../views/slides/layout/marks.ts';
 import { facePiece, namePiece, type Piece, signPiece } from '../../../views/slides/layout/pieces.ts';
 import { CLASS_FRAME } from './grid.ts';
 import { copiesMarks, describeListPanel, LISTS_FRAME, replicaMarks, WHY_FRAME, writesMarks } from './list-marks.ts';
-import { text } from './text-marks.ts';
+import { card, CARD_GAP, text } from './card-marks.ts';
 
 /** Draws a lens's panel, which stands beside the class. */
 
@@ -29,7 +29,6 @@ export function panelFrameOf({ panel }: LiveView) {
 
 const { width: WIDTH, height: HEIGHT } = PANEL_FRAME;
 const PADDING = 14;
-const CARD_GAP = 8;
 
 export function panelMarks({ panel, activity: { shares } }: LiveView, cast: Cast): Mark[] {
   switch (panel?.kind) {
@@ -37,7 +36,7 @@ export function panelMarks({ panel, activity: { shares } }: LiveView, cast: Cast
       return [];
     case undefined:
       return [
-        card(0, HEIGHT),
+        card(WIDTH, 0, HEIGHT),
         ...text(`The ${shares} is waiting`, WIDTH / 2, HEIGHT / 2 - 15, { ink: 'muted' }),
         ...text('for your edits.', WIDTH / 2, HEIGHT / 2 + 15, { ink: 'muted' }),
       ];
@@ -58,11 +57,6 @@ export function panelMarks({ panel, activity: { shares } }: LiveView, cast: Cast
   }
 }
 
-function card(top: number, height: number, ink?: Ink): Mark {
-  const box = { left: 2, top: top + 2, right: WIDTH - 2, bottom: top + height - 2 };
-  return { kind: 'box', box, radius: 14, fill: 'paper', stroke: ink ?? 'faint', strokeWidth: ink ? 4 : 2 };
-}
-
 /** The nodes that have the thing, over time. A slow link or a partition shows as a plateau. */
 function spreadMarks({ thing, holderCount, nodeCount, arrivalsMs, elapsedMs }: SpreadPanel): Mark[] {
   const plot = { left: 26, right: WIDTH - 26, top: 168, bottom: HEIGHT - 52 };
@@ -80,7 +74,7 @@ function spreadMarks({ thing, holderCount, nodeCount, arrivalsMs, elapsedMs }: S
   ];
   const level = (count: number) => pathThrough([point(0, count), point(Infinity, count)]);
   return [
-    card(0, HEIGHT),
+    card(WIDTH, 0, HEIGHT),
     ...tilePiece(thing, 68).at({ x: 58, y: 60 }),
     ...text(`${holderCount} of ${nodeCount}`, 106, 46, { fontPx: nodeCount < 100 ? 44 : 40, anchor: 'start' }),
     ...text('nodes have it', 106, 84, { ink: 'muted', anchor: 'start' }),
@@ -113,7 +107,7 @@ function vectorMarks({ things, rows, otherRowCount, verdict }: VectorsPanel, cas
     ];
   });
   return [
-    card(0, HEIGHT),
+    card(WIDTH, 0, HEIGHT),
     ...text('Vector clocks', WIDTH / 2, 30, { fontPx: 28 }),
     ...text('count each node’s edits', WIDTH / 2, 62, { ink: 'muted' }),
     ...columns,
@@ -142,7 +136,7 @@ function sideMarks({ sides }: SidesPanel): Mark[] {
   return sides.flatMap(({ ids, tone, things }, index) => {
     const [top, ink] = [index * (height + CARD_GAP), tone ?? 'muted'] as const;
     return [
-      card(top, height, ink),
+      card(WIDTH, top, height, ink),
       ...text(`Yjs’s list on ${counted(ids.length, 'node')}`, PADDING, top + 30, { ink, fontPx: 28, anchor: 'start' }),
       ...tileRows(things ?? [], PADDING, top + 52, box.width, step),
     ];
@@ -152,7 +146,7 @@ function sideMarks({ sides }: SidesPanel): Mark[] {
 function electionMarks({ camps, electorate }: ElectionPanel, cast: Cast): Mark[] {
   if (camps.length === 0)
     return [
-      card(0, HEIGHT),
+      card(WIDTH, 0, HEIGHT),
       ...text('No leader', WIDTH / 2, 190, { fontPx: 44 }),
       ...(electorate ? quorumMarks({ ...electorate, count: 0, tone: undefined }, 280) : []),
     ];
@@ -167,7 +161,7 @@ function electionMarks({ camps, electorate }: ElectionPanel, cast: Cast): Mark[]
         : signPiece('crown', role === 'leader' ? 'crown' : 'muted', 48);
     const title = role === 'old leader' && !camps.some((other) => other.role === 'leader') ? 'no quorum' : role;
     return [
-      card(cardTop, height, tone),
+      card(WIDTH, cardTop, height, tone),
       ...facePiece({ id: head, tone }, cast, 40).at({ x: 64, y: top + 78 }),
       ...sign.at({ x: role === 'candidate' ? 100 : 64, y: top + (role === 'candidate' ? 36 : 28) }),
       ...text(title, 128, top + 28, { ink: tone ?? 'text', fontPx: 32, anchor: 'start' }),

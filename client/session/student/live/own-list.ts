@@ -202,7 +202,7 @@ export class OwnList {
 
   #lists(): OwnListView['lists'] {
     const [list, board] = [this.#list, this.#board];
-    const hasCaughtUp = list?.isFarBehind() === false && list.catchUp();
+    const hasCaughtUp = list !== null && list.catchUpIfNear();
     const lists = LIST_ENGINES.map((name) => [
       name,
       (hasCaughtUp && list.listAt(name, board!.seen)) || this.#whyMissing(name),
@@ -245,7 +245,7 @@ export class OwnList {
   /** Null unless every library has arrived or failed, and has all edits. A move would be missing from any other. */
   get #readyList(): SharedList | null {
     const list = this.#tabBoard.current && this.#list;
-    return list?.isFarBehind() === false && list.catchUp() ? list : null;
+    return list?.catchUpIfNear() ? list : null;
   }
 }
 

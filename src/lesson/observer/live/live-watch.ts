@@ -225,8 +225,7 @@ export class LiveWatch {
       listWith(versions) {
         const isWanted = ({ edit }: (typeof records)[number]) => versions.some((seen) => hasSeenEdit(seen, edit));
         if (isReplay) watched.wantedCount = records.findLastIndex(isWanted) + 1;
-        const editCount = watched.wantedCount ?? records.length;
-        return !list.isFarBehind(editCount) && list.catchUp(editCount) ? list : null;
+        return list.catchUpIfNear(watched.wantedCount ?? records.length) ? list : null;
       },
       storedBytesOf(name) {
         const [last, editCount] = [storedBytes.get(name), watched.wantedCount ?? records.length];

@@ -1,5 +1,14 @@
 import type { Ink, Mark } from '../../../views/slides/layout/marks.ts';
 
+/** What all panels of the lenses are made of: cards, and lines of text. */
+
+export const CARD_GAP = 8;
+
+export function card(width: number, top: number, height: number, ink?: Ink): Mark {
+  const box = { left: 2, top: top + 2, right: width - 2, bottom: top + height - 2 };
+  return { kind: 'box', box, radius: 14, fill: 'paper', stroke: ink ?? 'faint', strokeWidth: ink ? 4 : 2 };
+}
+
 interface TextLook {
   readonly ink?: Ink;
   readonly fontPx?: number;
