@@ -166,6 +166,16 @@ export function tilePiece(look: TileLook, size: number): Piece {
   const { ink, ...paint } = paintOf(look);
   const icon = iconPiece(THING_PATHS[look.name], ink, 0.76 * size);
   const tile = framed(icon, { width: size, height: size }, size / 5, paint);
+  if (look.mark === 'duplicate') {
+    // It lies on top of a second tile, as in the usual icon for a copy.
+    const [front, shift] = [tilePiece({ ...look, mark: 'back' }, 0.82 * size), 0.09 * size];
+    const behind = tilePiece({ name: 'blank', mark: 'missing' }, 0.82 * size);
+    const at: Piece['at'] = ({ x, y }) => [
+      ...behind.at({ x: x + shift, y: y - shift }),
+      ...front.at({ x: x - shift, y: y + shift }),
+    ];
+    return { ...tile, at };
+  }
   if (look.isOwn) {
     const ring = framed(tile, { width: size + 4, height: size + 4 }, size / 4, { stroke: 'blue', strokeWidth: 4 });
     return { ...tile, at: ring.at };

@@ -3,14 +3,8 @@ import { type Item, planOf, titleOf, CLASS_LABS, hasRounds } from '../plan/plan.
 import { type TeamLabActivity, lastSlideOf, isVoted, type VotedActivity } from '../../room/activity/activity.ts';
 import { isSameJson } from '../../room/audience.ts';
 import { votedOf } from '../../room/lesson.ts';
-import {
-  enginesOf,
-  LENS_TITLES,
-  LENSES,
-  LIST_ENGINE_NAMES,
-  LIST_ENGINES,
-  type LiveClass,
-} from '../../room/live/live-class.ts';
+import { ENGINE_WORDS } from '../../protocols/merge/words.ts';
+import { enginesOf, LENS_TITLES, LENSES, LIST_ENGINES, type LiveClass } from '../../room/live/live-class.ts';
 import type { Milliseconds } from '../../node/vocabulary.ts';
 import { hasClassEnded, isAwaitingClass } from './class.ts';
 import { runCommand } from './commands.ts';
@@ -136,7 +130,7 @@ function nextInLiveClass(live: LiveClass): LessonButton | null {
   if (live.lens === 'merge' && live.shares === 'list') {
     const engines = enginesOf(live);
     const why = engines[live.why === null ? 0 : LIST_ENGINES.indexOf(live.why) + 1];
-    if (why) return changing('why', `Why? ${LIST_ENGINE_NAMES[why]}`, { do: 'set', settings: { why } });
+    if (why) return changing('why', `Why? ${ENGINE_WORDS[why].name}`, { do: 'set', settings: { why } });
     if (!live.mayMove) return changing('round', 'Round 2', { do: 'set', settings: { mayMove: true, paused: false } });
   }
   const lens = LENSES[LENSES.indexOf(live.lens) + 1];

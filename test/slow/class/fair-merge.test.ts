@@ -6,7 +6,8 @@ import type { ReplicasPanel, ShownCopy } from '#src/lesson/observer/live/live-vi
 import { Random } from '#src/node/runtime/random.ts';
 import type { LoggedEdit } from '#src/protocols/board/log.ts';
 import type { MarkedList } from '#src/protocols/list/marks.ts';
-import { enginesOf, LIST_ENGINE_NAMES } from '#src/room/live/live-class.ts';
+import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
+import { enginesOf } from '#src/room/live/live-class.ts';
 import { PLAYS_ALL } from '../../support/tries.ts';
 import { bareYjs, expectedLists, hasSeen, writesOf } from '../../support/virtual/list-oracle.ts';
 import { mayMove, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
@@ -54,7 +55,7 @@ function checkLists(live: VirtualLiveClass, records: readonly LoggedEdit[]) {
     }
     const faults = Object.entries(countsOf(engine)).flatMap(([mark, n]) => (n > 0 ? `${n} ${mark}s?` : []));
     expect(describeLivePanel(view)).toMatch(
-      new RegExp(`${LIST_ENGINE_NAMES[engine]}: ${faults.join(', ') || 'all right'},`),
+      new RegExp(`${ENGINE_WORDS[engine].name}: ${faults.join(', ') || 'all right'},`),
     );
   }
   const [lww, yjs] = [countsOf('lww'), countsOf('yjs')];

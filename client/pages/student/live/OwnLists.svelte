@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import { LIST_ENGINE_NAMES, LIST_ENGINES } from '#src/room/live/live-class.ts';
+  import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
+  import { LIST_ENGINES } from '#src/room/live/live-class.ts';
   import type { OwnListView } from '../../../session/student/live/own-list.ts';
   import { describeList, faultsOf, NO_FAULTS_TEXT, tileRows, tilesOf, tileStepFor } from '../../../views/live/tiles.ts';
   import Marks from '../../../views/slides/Marks.svelte';
@@ -19,9 +20,9 @@
 
 {#each engines as engine (engine)}
   {const list = $derived(lists[engine])}
-  <div class="list" role="group" aria-label={LIST_ENGINE_NAMES[engine]}>
+  <div class="list" role="group" aria-label={ENGINE_WORDS[engine].name}>
     <h3>
-      {LIST_ENGINE_NAMES[engine]}
+      {ENGINE_WORDS[engine].name}
       {#if typeof list !== 'string'}
         {const faults = $derived(faultsOf(list).map(({ text }) => text))}
         <span class={faults.length > 0 ? 'bad' : 'good'}>{faults.join(', ') || NO_FAULTS_TEXT}</span>

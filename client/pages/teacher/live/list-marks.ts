@@ -7,7 +7,8 @@ import type {
 } from '#src/lesson/observer/live/live-view.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { WrongMark } from '#src/protocols/list/marks.ts';
-import { LIST_ENGINE_NAMES, type ListLibrary } from '#src/room/live/live-class.ts';
+import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
+import { type ListLibrary } from '#src/room/live/live-class.ts';
 import type { Tone } from '#src/room/slides/slide.ts';
 import type { Cast } from '#src/room/slides/words.ts';
 import { timeOfDay } from '../../../platform/time-words.ts';
@@ -55,7 +56,7 @@ export function replicaMarks({ replicas }: ReplicasPanel): Mark[] {
     const verdict = row(faults.length > 0 ? faults : [fine], 14);
     return [
       card(width, top, height),
-      ...text(LIST_ENGINE_NAMES[engine], PADDING + 4, top + 26, { fontPx: 30, anchor: 'start' }),
+      ...text(ENGINE_WORDS[engine].name, PADDING + 4, top + 26, { fontPx: 30, anchor: 'start' }),
       ...verdict.at({ x: 256 + verdict.width / 2, y: top + 26 }),
       ...(list
         ? text(bytesText(storedBytes), width - PADDING - 4, top + 26, { ink: 'muted', fontPx: 26, anchor: 'end' })
@@ -136,7 +137,7 @@ const shortId = (id: string) => id.replace(/(@\w{8})\w+/, '$1…');
 
 /** It only says what has decided the order if that's a rule about these two alone. */
 function ruleOf({ library, insertions, isOrderedById }: CopiesPanel): string {
-  if (!isOrderedById) return 'Every replica places an item by its neighbours and its id, so all get one order.';
+  if (!isOrderedById) return 'Their neighbours have different ids. Every replica places them by the same rule.';
   const [first, second] = insertions.map(({ copy }) => parseInt(copy.id));
   if (library === 'yjs') return `Same neighbours, so the smaller client id comes first: ${first} < ${second}`;
   return first === second
@@ -147,8 +148,8 @@ function ruleOf({ library, insertions, isOrderedById }: CopiesPanel): string {
 export function copiesMarks(panel: CopiesPanel, cast: Cast): Mark[] {
   const { library, insertions } = panel;
   const [{ width }, height] = [WHY_FRAME, 220];
-  const titles = panel.isOrderedById ? ['comes first', 'comes later'] : ['the new item', 'the new item'];
   const hasReplaced = insertions.some(({ replaced, before }) => replaced !== null && replaced.id !== before?.id);
+  const isSameReplaced = insertions[0].replaced?.id === insertions[1].replaced?.id;
   const columnCount = 2 + Number(library === 'yjs') + Number(hasReplaced);
   const xs = Array.from({ length: columnCount }, (_, column) => 176 + ((column + 0.5) * (width - 176)) / columnCount);
   return [
@@ -157,7 +158,14 @@ export function copiesMarks(panel: CopiesPanel, cast: Cast): Mark[] {
       return [
         card(width, top, height, insertion.tone),
         ...authorMarks(insertion.by, insertion.tone, cast, top + height / 2),
-        ...insertionMarks(insertion, library, titles[index]!, xs, top + height / 2),
+        ...insertionMarks(
+          insertion,
+          library,
+          index === 0 ? 'comes first' : 'comes later',
+          isSameReplaced,
+          xs,
+          top + height / 2,
+        ),
       ];
     }),
     ...text(ruleOf(panel), width / 2, HEIGHT - 32, { fontPx: 30 }),
@@ -169,6 +177,7 @@ function insertionMarks(
   { tone, copy, after, before, replaced }: ShownInsertion,
   library: ListLibrary,
   title: string,
+  isSameReplaced: boolean,
   xs: readonly number[],
   y: number,
 ): Mark[] {
@@ -205,7 +214,9 @@ function insertionMarks(
     ...item(copy, xs[1]!, title, tone),
     ...(words.before ? neighbour(before, xs[2]!, words.before, 'the end', 'null') : []),
     // The copy that was deleted is often the right origin, which is drawn already.
-    ...(replaced && replaced.id !== before?.id ? item(replaced, xs.at(-1)!, 'the copy it deleted') : []),
+    ...(replaced && replaced.id !== before?.id
+      ? item(replaced, xs.at(-1)!, isSameReplaced ? 'both deleted this' : 'its own old copy')
+      : []),
   ];
 }
 
@@ -220,12 +231,12 @@ export function describeListPanel(panel: ReplicasPanel | WritesPanel | CopiesPan
     return `First comes ${first}, and later ${second}. ${ruleOf(panel)}`;
   }
   const describe = ({ engine, list, storedBytes }: ReplicasPanel['replicas'][number]) => {
-    if (list === null) return `${LIST_ENGINE_NAMES[engine]}: not yet.`;
+    if (list === null) return `${ENGINE_WORDS[engine].name}: not yet.`;
     const verdict =
       faultsOf(list)
         .map(({ text }) => text)
         .join(', ') || NO_FAULTS_TEXT;
-    return `${LIST_ENGINE_NAMES[engine]}: ${verdict}, in ${bytesText(storedBytes)}: ${describeList(list)}.`;
+    return `${ENGINE_WORDS[engine].name}: ${verdict}, in ${bytesText(storedBytes)}: ${describeList(list)}.`;
   };
   return panel.replicas.map(describe).join(' ');
 }

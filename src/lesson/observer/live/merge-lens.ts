@@ -7,7 +7,8 @@ import type { SharedList } from '../../../protocols/list/shared-list.ts';
 import { isSharedThing, SHARED_THINGS } from '../../../protocols/list/things.ts';
 import { type Edit, hasSeenEdit } from '../../../protocols/merge/edit.ts';
 import { compareByWallClock } from '../../../protocols/merge/last-write-wins.ts';
-import { enginesOf, LIST_ENGINE_NAMES, type LiveClass } from '../../../room/live/live-class.ts';
+import { ENGINE_WORDS } from '../../../protocols/merge/words.ts';
+import { enginesOf, type LiveClass } from '../../../room/live/live-class.ts';
 import { placeOf } from '../../../room/live/seating.ts';
 import { say, who, type Words } from '../../../room/slides/words.ts';
 import { counted, listed } from '../../lab-kit/wording.ts';
@@ -205,7 +206,7 @@ function sentenceOf(lww: MarkedList, conflicts: readonly ShownConflict[], { repl
   const whole = replicas.flatMap(({ engine, list }) => {
     const isWhole = engine !== 'lww' && list?.absent.length === 0;
     if (!isWhole || countOf(list, 'back') + countOf(list, 'not given') > 0) return [];
-    return { name: LIST_ENGINE_NAMES[engine], duplicateCount: countOf(list, 'duplicate') };
+    return { name: ENGINE_WORDS[engine].name, duplicateCount: countOf(list, 'duplicate') };
   });
   const duplicateCount = whole[0]?.duplicateCount;
   if (duplicateCount === undefined) return [first];

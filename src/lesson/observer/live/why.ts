@@ -6,7 +6,8 @@ import type { SharedList } from '../../../protocols/list/shared-list.ts';
 import { isSharedThing, SHARED_THINGS, type ThingId, type ThingName } from '../../../protocols/list/things.ts';
 import { areConcurrent, type Edit } from '../../../protocols/merge/edit.ts';
 import { compareByWallClock } from '../../../protocols/merge/last-write-wins.ts';
-import { LIST_ENGINE_NAMES, type ListEngine, type ListLibrary } from '../../../room/live/live-class.ts';
+import { ENGINE_WORDS } from '../../../protocols/merge/words.ts';
+import { type ListEngine, type ListLibrary } from '../../../room/live/live-class.ts';
 import type { Tone } from '../../../room/slides/slide.ts';
 import { say, who } from '../../../room/slides/words.ts';
 import { leftEdgeOf, type LiveFacts } from './live-facts.ts';
@@ -127,7 +128,7 @@ function copiesView(list: LibraryList, library: ListLibrary, conflict: Conflict,
     before: copy.before && shownCopy(copy.before),
     replaced: copy.replaces[0] ? shownCopy(copy.replaces[0]) : null,
   });
-  const [name, a, b] = [LIST_ENGINE_NAMES[library], first.move, second.move];
+  const [name, a, b] = [ENGINE_WORDS[library].name, first.move, second.move];
   return {
     says:
       a.kind === 'front' && a.thing === b.thing

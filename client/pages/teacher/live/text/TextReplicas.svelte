@@ -9,7 +9,8 @@
   import type { VersionVector } from '#src/node/replica.ts';
   import type { EngineName } from '#src/protocols/merge/engine.ts';
   import { failureSentence } from '#src/protocols/merge/words.ts';
-  import { LIST_ENGINE_NAMES, LIST_ENGINES } from '#src/room/live/live-class.ts';
+  import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
+  import { LIST_ENGINES } from '#src/room/live/live-class.ts';
   import type { Cast } from '#src/room/slides/words.ts';
   import Boundary from '../../../../ui/Boundary.svelte';
   import { classAuthors, colouredBySide } from '../../../../views/board/authors.ts';
@@ -122,7 +123,7 @@
       {#each LIST_ENGINES as engine (engine)}
         {const result = $derived(field?.results[comparisons![0]!.engines.indexOf(engine)])}
         <TextColumn
-          name={LIST_ENGINE_NAMES[engine]}
+          name={ENGINE_WORDS[engine].name}
           kind={engine === 'yjs' ? 'what the phones show' : 'replayed on this page'}
           verdict={result && { ...verdictWords(engine, 'text', result, authorOf), verdict: result.verdict }}
           parts={result?.versions[0]}
