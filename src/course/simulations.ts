@@ -3,6 +3,7 @@ import { modelsSimulation } from './system-models/scenario.ts';
 import { automergeBoardScenario, boardScenario, yjsBoardScenario } from '../simulator/scenarios/board.ts';
 import { causalScenario } from '../simulator/scenarios/causal.ts';
 import { classScenario } from '../simulator/scenarios/class.ts';
+import { electionScenario } from '../simulator/scenarios/election.ts';
 import { gossipScenario } from '../simulator/scenarios/gossip.ts';
 import { lockScenario } from '../simulator/scenarios/lock.ts';
 import { membershipScenario } from '../simulator/scenarios/membership.ts';
@@ -20,6 +21,7 @@ export const SIMULATIONS: readonly Simulation[] = [
   simulation(yjsBoardScenario),
   simulation(causalScenario),
   simulation(classScenario),
+  simulation(electionScenario),
   simulation(gossipScenario),
   simulation(lockScenario),
   simulation(membershipScenario),

@@ -94,7 +94,7 @@ function liveFor(id: NodeId, live: LiveClass): StudentLive {
     shares: live.shares,
     mayMove: live.mayMove,
     paused: live.paused,
-    seats: live.seats.flatMap((seat) => (seat.id === id ? { id, thing: seat.thing } : [])),
+    seats: live.seats.flatMap((seat) => (seat.id === id ? { id, thing: seat.thing, state: seat.state } : [])),
     ...(live.studentsUntil !== undefined && { studentsUntil: live.studentsUntil }),
     hopMs: live.hopMs,
     phonesRunAutomerge: live.phonesRunAutomerge,

@@ -52,10 +52,12 @@ export const SUBJECT_PIECES: readonly Piece[] = [
   piece('raft', 'the election, the store and the lock', [
     'quick/src/protocols/raft/',
     'quick/src/protocols/store/',
+    'slow/simulation/election-times.',
     'long/simulation/raft.',
     'long/browser/protocols.',
     'long/browser/student-raft.',
   ]),
+  piece('election', 'that a class that taps keeps its leader, at every hop', ['slow/class/live-election.']),
   piece('scenarios', 'every protocol, in 200 faulty runs of the simulator', ['slow/simulation/scenarios.']),
   piece('mutants', 'that the checks find deliberate bugs', ['long/mutants/']),
   piece('simulator', 'the checkers, the search for moves, ‘What if?’ and `npm run sim`', [

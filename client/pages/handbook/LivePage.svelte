@@ -42,9 +42,10 @@
     },
     {
       lens: 'leader',
-      shows: 'Raft’s election runs all the while. A leader needs the votes of a quorum: more than half of the voters.',
+      shows:
+        'Raft’s election runs all the while. A leader needs the votes of a quorum: more than half of the voters. A message takes seconds to cross the grid, so besides Raft’s random timeouts, the voters take turns to time out, in an order that is shuffled for each term.',
       tries: [
-        'Unplug the leader. Another is elected in a later term, while the old one still believes that it leads.',
+        'Split the class, or unplug the leader. Another is elected in a later term, while the old one still believes that it leads.',
         'Draw walls until no partition has a quorum. Nobody is elected, but everybody can still edit the list.',
         'Heal after the smaller side has had a few candidates. Their higher term deposes the leader, which Raft’s PreVote extension would prevent.',
       ],

@@ -1,15 +1,13 @@
 import type { Milliseconds } from '../../node/vocabulary.ts';
+import { SLOW_LINK_MS } from '../../room/live/hops.ts';
 import { type LiveClass, type LiveElection, MAX_VOTERS } from '../../room/live/live-class.ts';
-import { rowsOf } from '../../room/live/seating.ts';
+import { diameterOf } from '../../room/live/seating.ts';
 import type { LeadState } from './state.ts';
 
-/** What the lead tells the live class's Raft: who is meant to vote, and how long to wait. Raft does the rest by itself. */
+/** What the lead tells the live class's Raft: who is meant to vote, and how long messages take. Raft does the rest by itself. */
 
 /** What a hop takes without a throttle, on a busy Wi-Fi between two old phones. */
 const REAL_HOP_MS: Milliseconds = 50;
-
-/** A page may stand still for this long without costing the class its leader. */
-const MARGIN_MS: Milliseconds = 1_500;
 
 /** Begins a new lineage, whose first voters need nobody's consent. Its terms count from 0. */
 export function newElection(
@@ -22,7 +20,7 @@ export function newElection(
     lineage: Math.max(Math.round(wallClockMs), (before?.lineage ?? 0) + 1),
     firstVoters: voters,
     wantedVoters: voters,
-    timeoutMs: timeoutMsOf(live),
+    ...delaysOf(live),
     removedCount: attendance.removed.size,
   };
 }
@@ -34,9 +32,7 @@ export function electionNow(state: LeadState, live: LiveClass): LiveElection {
   const mustBeginAnew =
     state.attendance.removed.size > election.removedCount ||
     (election.firstVoters.length === 0 && wantedVoters.length > 0);
-  return mustBeginAnew
-    ? newElection(state, live, election)
-    : { ...election, wantedVoters, timeoutMs: timeoutMsOf(live) };
+  return mustBeginAnew ? newElection(state, live, election) : { ...election, wantedVoters, ...delaysOf(live) };
 }
 
 /** Those who are awake, whatever their plugs and links. In a large class, voters stay, and new ones are spread over the grid. */
@@ -48,9 +44,7 @@ function votersOf({ seats }: Pick<LiveClass, 'seats'>, before: LiveElection['wan
   return [...staying, ...Array.from({ length: count }, (_, nth) => others[Math.floor((nth * others.length) / count)]!)];
 }
 
-/** A candidate in one corner gets a vote from the opposite one before it times out. */
-function timeoutMsOf({ seats, hopMs }: Pick<LiveClass, 'seats' | 'hopMs'>): Milliseconds {
-  const rows = rowsOf(seats.length);
-  const diameter = Math.max(0, rows.length + (rows[0]?.length ?? 0) - 2);
-  return 2 * diameter * (hopMs + REAL_HOP_MS) + MARGIN_MS;
+function delaysOf(live: Pick<LiveClass, 'seats' | 'hopMs' | 'slow'>): Pick<LiveElection, 'hopMs' | 'crossingMs'> {
+  const hopMs = live.hopMs + REAL_HOP_MS;
+  return { hopMs, crossingMs: diameterOf(live.seats.length) * hopMs + (live.slow.length > 0 ? SLOW_LINK_MS : 0) };
 }

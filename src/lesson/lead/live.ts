@@ -16,6 +16,7 @@ import {
   middleWall,
   placeOf,
   rowsOf,
+  wallBehind,
   wiresOf,
 } from '../../room/live/seating.ts';
 import { electionNow, newElection } from './live-election.ts';
@@ -79,7 +80,9 @@ export function changeLiveClass(state: LeadState, before: LiveClass, change: Liv
       const isSameScene = lens === live.lens && mayMove === live.mayMove;
       const { why = isSameScene && !output.shares ? live.why : null } = output;
       const changed = { ...live, lens, hopMs, shares, mayMove, paused, why, hasHealed: live.hasHealed && isSameScene };
-      return writeLive(changed, output.shares && wipingBoard(state));
+      if (!output.shares) return writeLive(changed);
+      // Automerge can only come back with a new list, because it lacks the moves that were made without it.
+      return writeLive({ ...changed, phonesRunAutomerge: canPhonesRunAutomerge(state.attendance) }, wipingBoard(state));
     }
     case 'wires': {
       const { fault, wires, isOn } = change;
@@ -93,7 +96,7 @@ export function changeLiveClass(state: LeadState, before: LiveClass, change: Liv
     case 'split':
       return writeLive({
         ...live,
-        cuts: middleWall(live.seats.length),
+        cuts: splittingWall(state, live),
         why: null,
         paused: change.paused ?? live.paused,
       });
@@ -104,6 +107,12 @@ export function changeLiveClass(state: LeadState, before: LiveClass, change: Liv
     case 'new election':
       return writeLive({ ...live, election: newElection(state, live, live.election) });
   }
+}
+
+/** Under ‘Leader’, a split is meant to bring an election, so it cuts the leader off. */
+function splittingWall({ attendance }: LeadState, { lens, seats }: LiveClass): Wire[] {
+  const leaderSeat = lens === 'leader' ? seats.findIndex(({ id }) => id === attendance.liveLeader) : -1;
+  return leaderSeat === -1 ? middleWall(seats.length) : wallBehind(leaderSeat, seats.length);
 }
 
 /** Whether the teacher has cut or unplugged anything. */

@@ -51,6 +51,8 @@ export interface Presence {
   readonly removed: ReadonlySet<NodeId>;
   /** Whether one node has last reported that its link to the other is cut. */
   readonly reportsCut: (from: NodeId, to: NodeId) => boolean;
+  /** The node that has last won the live class's election. */
+  readonly liveLeader: NodeId | null;
 }
 
 /** The latest presence, and what is remembered of earlier ones. */
@@ -68,6 +70,7 @@ export const NO_ATTENDANCE: Attendance = {
   areLinked: () => false,
   removed: new Set(),
   reportsCut: () => false,
+  liveLeader: null,
   absentSince: new Map(),
   simulatedSince: 0,
 };

@@ -23,7 +23,7 @@ import type { RefusalCode } from './refusals.ts';
  */
 
 /** Raise this when a message below or the room state changes. The server admits no page of another version. */
-export const SIGNALING_VERSION = 61;
+export const SIGNALING_VERSION = 62;
 
 export const nodeIdSchema = v.custom<NodeId>(isNodeId, 'not a node id');
 export const roomCodeSchema = v.custom<RoomCode>(

@@ -60,7 +60,7 @@ export type StudentLive = Pick<
   | 'links'
 > & {
   /** Only this student's own. */
-  readonly seats: readonly Pick<GridSeat, 'id' | 'thing'>[];
+  readonly seats: readonly Pick<GridSeat, 'id' | 'thing' | 'state'>[];
 };
 
 /** Of the lesson, students only get what is open now. */

@@ -4,7 +4,7 @@ import type { LiveClass, LiveLink } from './live-class.ts';
 /** What a node makes of its links in the live class. This is the only part of it in a student's first download. */
 
 /** A slow link takes this much longer: about as long as the way round the whole class. */
-const SLOW_LINK_MS: Milliseconds = 3_000;
+export const SLOW_LINK_MS: Milliseconds = 3_000;
 
 /** The nodes that this one may talk to, and how long a message to each is held back. */
 export function hopsOf(

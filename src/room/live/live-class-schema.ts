@@ -8,6 +8,7 @@ import { LENSES, LINK_STATES, LIST_ENGINES, MAX_HOP_MS, MAX_VOTERS, SEAT_STATES,
 const MAX_LINKS = 3 * MAX_ROOM_CAPACITY;
 
 const count = integerBetween(0, Number.MAX_SAFE_INTEGER);
+const duration = v.pipe(v.number(), v.finite(), v.minValue(0));
 const seat = integerBetween(0, MAX_ROOM_CAPACITY - 1);
 const wires = arrayUpTo(v.strictTuple([seat, seat]), 2 * MAX_LINKS);
 
@@ -48,7 +49,8 @@ export const liveClassSchema = v.strictObject({
     lineage: count,
     firstVoters: arrayUpTo(nodeIdSchema, MAX_VOTERS),
     wantedVoters: arrayUpTo(nodeIdSchema, MAX_VOTERS),
-    timeoutMs: v.pipe(v.number(), v.finite(), v.minValue(1)),
+    hopMs: duration,
+    crossingMs: duration,
     removedCount: count,
   }),
   links: arrayUpTo(

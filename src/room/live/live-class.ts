@@ -58,12 +58,6 @@ export type ListLibrary = (typeof LIST_LIBRARIES)[number];
 export const LIST_ENGINES = ['lww', ...LIST_LIBRARIES] as const;
 export type ListEngine = (typeof LIST_ENGINES)[number];
 
-export const LIST_ENGINE_NAMES: { readonly [Engine in ListEngine]: string } = {
-  lww: 'Last write wins',
-  yjs: 'Yjs',
-  automerge: 'Automerge',
-};
-
 export const enginesOf = ({ phonesRunAutomerge }: Pick<LiveClass, 'phonesRunAutomerge'>): ListEngine[] =>
   LIST_ENGINES.filter((engine) => engine !== 'automerge' || phonesRunAutomerge);
 
@@ -84,8 +78,9 @@ export interface LiveElection {
   readonly firstVoters: readonly NodeId[];
   /** The leader makes these the voters, through its log. */
   readonly wantedVoters: readonly NodeId[];
-  /** The shortest election timeout. */
-  readonly timeoutMs: Milliseconds;
+  /** How long a message may take over one link, and from one corner of the grid to the opposite one. */
+  readonly hopMs: Milliseconds;
+  readonly crossingMs: Milliseconds;
   /** How many students the teacher had removed from the room when it started. */
   readonly removedCount: number;
 }
@@ -125,3 +120,6 @@ export interface LiveLink {
 /** An edit crosses a class of 28 in under four seconds, which eyes can follow. */
 export const DEFAULT_HOP_MS: Milliseconds = 400;
 export const MAX_HOP_MS: Milliseconds = 2_000;
+
+/** What the teacher's menu offers. */
+export const HOP_TIMES_MS: readonly Milliseconds[] = [0, 100, 200, DEFAULT_HOP_MS, 1_000, MAX_HOP_MS];

@@ -43,6 +43,12 @@ export function rowsOf(seatCount: number): number[][] {
   return rows;
 }
 
+/** The hops from one corner to the opposite one. */
+export function diameterOf(seatCount: number): number {
+  const rows = rowsOf(seatCount);
+  return Math.max(0, rows.length + (rows[0]?.length ?? 0) - 2);
+}
+
 export function wiresOf(seatCount: number): Wire[] {
   const rows = rowsOf(seatCount);
   return rows.flatMap((seats, row) =>
@@ -62,9 +68,34 @@ export const endSeatsOf = ({ route }: Pick<LiveLink, 'route'>): Wire => wire(rou
 /** A wall from top to bottom, with about half of the columns on each side. */
 export function middleWall(seatCount: number): Wire[] {
   const firstOnRight = Math.ceil((rowsOf(seatCount)[0]?.length ?? 0) / 2);
-  const isOnRight = (seat: number) => placeOf(seat).column >= firstOnRight;
-  return wiresOf(seatCount).filter(([a, b]) => isOnRight(a) !== isOnRight(b));
+  return wallRound(seatCount, ({ column }) => column >= firstOnRight);
 }
+
+/**
+ * A wall that cuts this seat off with a few others, so that the rest has a majority to spare. It goes from top to bottom
+ * if that cuts off a third of the class at most, and otherwise round a corner.
+ */
+export function wallBehind(seat: number, seatCount: number): Wire[] {
+  const [own, wires] = [placeOf(seat), wiresOf(seatCount)];
+  const seats = Array.from({ length: seatCount }, (_, each) => each);
+  // Its side reaches from it to the left or the right edge, and has all rows (0), those above it, or those below.
+  const walls = [0, -1, 1].flatMap((down) =>
+    [-1, 1].flatMap((right) => {
+      const cuts = wallRound(
+        seatCount,
+        ({ column, row }) => right * (column - own.column) >= 0 && down * (row - own.row) >= 0,
+      );
+      const whole = wires.filter((each) => !hasWire(cuts, each));
+      const sides = componentsOf(new Map(seats.map((each) => [each, neighboursIn(whole, each)])));
+      const size = sides.find((side) => side.includes(seat))!.length;
+      return sides.length === 2 ? { cuts, rank: down === 0 && 3 * size <= seatCount ? 0 : size } : [];
+    }),
+  );
+  return walls.sort((a, b) => a.rank - b.rank)[0]?.cuts ?? [];
+}
+
+const wallRound = (seatCount: number, isInside: (place: Place) => boolean): Wire[] =>
+  wiresOf(seatCount).filter(([a, b]) => isInside(placeOf(a)) !== isInside(placeOf(b)));
 
 /** The cuts after the grid has got one more seat, whose wires mustn't lead round a wall. */
 export function cutsWithNewSeat(cuts: readonly Wire[], seat: number): Wire[] {

@@ -82,6 +82,9 @@ export interface Scenario<Protocols, Action = ClientAction> {
     ids: readonly NodeId[],
   ): Protocols;
 
+  /** Called once, before the first fault and the first operation. */
+  begin?(run: ScenarioRun<Protocols, Action>): void;
+
   /** Starts one operation of a client at node `index`, which is up. `value` is unique. */
   operate(run: ScenarioRun<Protocols, Action>, index: number, value: number): void;
 

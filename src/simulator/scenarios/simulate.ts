@@ -119,6 +119,7 @@ function runPhases<Protocols, Action>(
   heal: () => void,
 ): readonly Violation[] {
   const { time, members } = run.cluster;
+  scenario.begin?.(run);
   // An operation's index is its value, which makes the value unique.
   operations.forEach(({ at, node }, value) => {
     time.at(at, () => {

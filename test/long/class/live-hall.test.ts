@@ -3,7 +3,7 @@ import { MAX_PHONES_FOR_AUTOMERGE, MAX_VOTERS } from '#src/room/live/live-class.
 import { add, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { openClass } from '../../support/virtual/open-class.ts';
 
-test('GRID-2 in a hall, nobody runs Automerge, and those without a vote learn the leader', async () => {
+test('GRID-2 in a hall, nobody runs Automerge until a smaller class begins a list, and those without a vote learn the leader', async () => {
   const room = await openClass();
   const students = await room.join(MAX_PHONES_FOR_AUTOMERGE + 1);
   const live = await VirtualLiveClass.open(room, 'yjs');
@@ -17,6 +17,11 @@ test('GRID-2 in a hall, nobody runs Automerge, and those without a vote learn th
   await live.look('leader');
   await live.leaderAmong();
   expect(live.view.markedVoters).toHaveLength(MAX_VOTERS);
+
+  await students.at(-1)!.close();
+  await room.pass(5_000);
+  await live.change({ do: 'set', settings: { shares: 'list' } });
+  await room.until('Automerge', () => stateOf(students[0]!).replicas.automerge);
 });
 
 test('a class lab that began in a hall goes on without Automerge when somebody leaves', async () => {

@@ -25,7 +25,10 @@ test(
     const stops = [others, [sleeper, reloader]].map((some) =>
       live.keepTapping('relentless', new Random(some.length), some),
     );
+    await live.leaderAmong();
+    const { leader, term } = stateOf(sleeper);
     await room.pass(MINUTES * 60_000);
+    expect(stateOf(sleeper), 'GRID-6').toMatchObject({ leader, term });
     stops[1]!();
     // Each taps at least every five and a half seconds.
     expect(Math.min(...Object.values(stateOf(sleeper).vector))).toBeGreaterThan((MINUTES * 60) / 5.5 - 2);

@@ -1,4 +1,5 @@
 import { CORE_MUTANTS } from './core-mutants.ts';
+import { ELECTION_MUTANTS } from './election-mutants.ts';
 import { MEMBERSHIP_MUTANTS } from './membership-mutants.ts';
 import { GOSSIP_MUTANTS } from './gossip-mutants.ts';
 import { LENS_MUTANTS } from './lens-mutants.ts';
@@ -20,5 +21,6 @@ export const MUTANTS: readonly Mutant[] = [
   ...MERGE_MUTANTS,
   ...LIBRARY_MUTANTS,
   ...RAFT_MUTANTS,
+  ...ELECTION_MUTANTS,
   ...LOCK_MUTANTS,
 ];

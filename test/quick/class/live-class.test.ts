@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { ElectionPanel } from '#src/lesson/observer/live/live-view.ts';
 import { liveOf } from '#src/room/lesson.ts';
 import { MAX_ARRIVING_MS } from '#src/lesson/lead/presence.ts';
 import { signedText } from '#src/node/runtime/environment.ts';
@@ -296,43 +297,51 @@ test('GRID-1 a partition is one for Raft: the larger side elects, and the old le
   const [oldPlace, { term }] = [live.placeOf(old.id), stateOf(old)];
   await live.says(`${oldPlace} leads in term ${term}. Its heartbeats reach 6 of 6 voters, and a quorum is 4.`);
 
-  const seat = live.view.activity.seats.findIndex(({ id }) => id === old.id);
-  await live.change({
-    do: 'wires',
-    fault: 'cuts',
-    wires: wiresOf(6).filter((wire) => wire.includes(seat)),
-    isOn: true,
-  });
-  await live.says(
-    `${oldPlace}’s heartbeats reach only 1 of 6 voters, which is no quorum. The first to time out will ask for votes.`,
+  await teacher.next('split');
+  await live.isLinked();
+  const side = partitionsOf(live.view.activity)[0]!.map((id) => live.studentOf(id));
+  expect(side).not.toContain(old);
+  const [next] = (live.view.panel as ElectionPanel).timeouts.map(({ id }) => live.placeOf(id));
+  expect(live.sentence).toBe(
+    `A partition has cut off ${oldPlace}, the leader. ${next}’s election timeout runs out next.`,
   );
-  const leader = await live.leaderAmong(room.students.filter((student) => student !== old));
+  await live.says(`${next} timed out, and asks for votes in term ${term! + 1}. It has 1, and needs a quorum of 4.`);
+  const leader = await live.leaderAmong(side);
   const now = `${live.placeOf(leader.id)} has a quorum, and leads in term ${stateOf(leader).term}.`;
-  await live.says(`${now} ${oldPlace}, the old leader, hasn’t heard of that term.`);
+  await live.says(`${now} ${oldPlace} hasn’t heard of that term, and believes it still leads.`);
   // The last follower's report may still be on its way.
   await room.pass(1_000);
-  expect(live.view.panel).toMatchObject({ camps: [{ count: 5, voterCount: 6 }, { role: 'old leader' }] });
+  expect(live.view.panel).toMatchObject({ camps: [{ count: 4, voterCount: 6 }, { role: 'old leader' }] });
   await teacher.next('heal');
   expect(await live.leaderAmong()).toBe(leader);
+  await live.says(
+    `${oldPlace} has heard of a higher term, so it has stepped down. It follows ${live.placeOf(leader.id)}, the leader of term ${term! + 1}.`,
+  );
 });
 
-test('GRID-2 sleepers stop voting and start again without an election, so they don’t stop the larger side', async () => {
+test('GRID-2 sleepers stop voting and start again, so they don’t stop the larger side, and the lens says why the term rises', async () => {
   const { room, live } = await sixInTwoRows();
   await live.look('leader');
   const leader = await live.leaderAmong();
-  const leads = `${live.placeOf(leader.id)} leads in term ${stateOf(leader).term}. Its heartbeats reach`;
+  const [place, term] = [live.placeOf(leader.id), stateOf(leader).term!];
+  const leads = (changeCount: number) => `${place} leads in term ${term + changeCount}. Its heartbeats reach`;
   // The sleeper in the leader's column is bridged, so the leader's plug won't part the others.
   const column = live.placeOf(leader.id)[1];
   const isBelowOrAbove = ({ id }: Student) => live.placeOf(id)[1] === column;
   const others = room.students.filter((student) => student !== leader);
   const [ada, ben] = [others.find(isBelowOrAbove)!, others.find((student) => !isBelowOrAbove(student))!];
   for (const student of [ada, ben]) student.sleep();
-  await live.says(`${leads} 4 of 4 voters, and a quorum is 3.`);
+  await live.says(
+    `${place} has changed the voters, and asks for votes in term ${term + 1}. It has 1, and needs a quorum of 3.`,
+  );
+  await live.says(`${leads(1)} 4 of 4 voters, and a quorum is 3.`);
+  expect(live.view.panel).toMatchObject({ note: 'voters changed' });
   await room.pass(30_000);
   ben.wake();
-  await live.says(`${leads} 5 of 5 voters, and a quorum is 3.`);
+  await room.until('a node without a vote', () => (live.view.panel as ElectionPanel).note === 'not added');
+  await live.says(`${leads(2)} 5 of 5 voters, and a quorum is 3.`);
   ben.sleep();
-  await live.says(`${leads} 4 of 4 voters, and a quorum is 3.`);
+  await live.says(`${leads(3)} 4 of 4 voters, and a quorum is 3.`);
 
   await leader.act(({ session }) => session.unplug());
   await live.leaderAmong(others.filter(({ isHidden }) => !isHidden));
@@ -349,7 +358,7 @@ test('GRID-3 if most voters fall asleep at once, the lens says so, and the teach
   const leader = await live.leaderAmong([a1, b1]);
   for (const student of [a2, a3, b2, b3]) student.wake();
   await live.says(
-    `${live.placeOf(leader.id)} leads in term ${stateOf(leader).term}. Its heartbeats reach 6 of 6 voters, and a quorum is 4.`,
+    `${live.placeOf(leader.id)} leads in term ${stateOf(leader).term! + 1}. Its heartbeats reach 6 of 6 voters, and a quorum is 4.`,
   );
 });
 
@@ -365,8 +374,8 @@ test('a liar can only announce voters among whom it is, and its removal mends th
   const announce = (to: NodeId, voters: NodeId[]) =>
     mallory.act(({ node: { node, choices, roomConnection } }) => {
       const unsigned = { lineage: choices.live!.election.lineage, epoch: 100, voters, proposer: null };
-      const text = signedText(roomConnection.code, GRID_RAFT, signedTextOf(unsigned, 50));
-      const proposer = { id: mallory.id, term: 50, proof: toBase64(roomConnection.identityHolder.sign(text)) };
+      const text = signedText(roomConnection.code, GRID_RAFT, signedTextOf(unsigned));
+      const proposer = { id: mallory.id, proof: toBase64(roomConnection.identityHolder.sign(text)) };
       const liar = hostile.liars.find(({ definition }) => definition.name === GRID_RAFT)!;
       node!.step(() => liar.send(to, { type: 'configuration', configuration: { ...unsigned, proposer } }));
     });

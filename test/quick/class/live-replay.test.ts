@@ -1,4 +1,5 @@
 import { resolveObjectURL } from 'node:buffer';
+import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
@@ -43,8 +44,13 @@ test('a replay shows what the projector showed at each moment, also on the way b
   const moments: { readonly name: string; readonly at: Milliseconds; readonly drawn: unknown }[] = [];
   async function keep(name: string): Promise<void> {
     await room.pass(10_000);
-    moments.push({ name, at: world.trueTime, drawn: drawnOf(live.view) });
-    await room.pass(100);
+    // A replay also has the reports that were on their way, so the moment must be one without any.
+    let moment;
+    do {
+      moment = { name, at: world.trueTime, drawn: drawnOf(live.view) };
+      await room.pass(500);
+    } while (!isDeepStrictEqual(moment.drawn, drawnOf(live.view)));
+    moments.push(moment);
   }
   await live.leaderAmong();
   await add(b1);

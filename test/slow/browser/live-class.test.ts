@@ -8,7 +8,7 @@ import { LABEL_BYTES, Reassembler } from '#src/node/wire/lane.ts';
 import { decodeEdit, type WireEdit } from '#src/protocols/board/messages.ts';
 import { gossipSchema } from '#src/protocols/gossip/messages.ts';
 import { editIdOf } from '#src/protocols/merge/edit.ts';
-import { LIST_ENGINE_NAMES } from '#src/room/live/live-class.ts';
+import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { orderedSteps } from '../../support/ordered-steps.ts';
 import { Classroom, idsOf, type Student } from '../../support/tabs/classroom.ts';
 import { LIVE, STUDENT, TEACHER } from '../../support/tabs/controls.ts';
@@ -127,11 +127,19 @@ step('the clicker leads through both rounds and ‘Why?’, and each heal stops 
   await next('Heal');
   await allHave(5);
   await words(projector, 'but made 1 duplicate.').waitFor();
-  await words(other.page.getByRole('group', { name: LIST_ENGINE_NAMES.automerge }), '1 duplicate').waitFor();
+  await words(other.page.getByRole('group', { name: ENGINE_WORDS.automerge.name }), '1 duplicate').waitFor();
   await explain('both copies stay.');
 
   await next('Leader');
   expect(students.flatMap(({ errors }) => errors)).toEqual([]);
+});
+
+step('under ‘Leader’, the clicker cuts the leader off, and the others elect a new one', async () => {
+  await words(projector, 'heartbeats reach 6 of 6 voters').waitFor();
+  await click(teacher, 'Split the class');
+  await words(projector, 'believes it still leads').waitFor();
+  await press(projector, LIVE.heal);
+  await words(projector, /stepped down|reach 6 of 6 voters/).waitFor();
 });
 
 step('with the tool ‘Slow’, a click slows a link down, and a second one makes it quick again', async () => {

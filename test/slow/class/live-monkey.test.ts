@@ -180,7 +180,7 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 the monkey plays the live class with $size,
     }
     const [first] = camps;
     if (first && /heartbeats reach/.test(live.sentence) && first.role !== 'candidate')
-      expect(numbersInSentence()).toEqual(expect.arrayContaining([first.count, first.voterCount]));
+      expect(numbersInSentence()).toEqual(expect.arrayContaining([first.arrivedCount, first.voterCount]));
     const isHopeless = pictures.at(-1)!.sides.every(({ length }) => length < (electorate?.quorum ?? 0));
     if (isHopeless && camps.every(({ quorum }) => quorum === electorate!.quorum))
       expect(live.sentence).not.toMatch(/has a quorum, and|leads in term/);
@@ -265,10 +265,12 @@ test.for(RUNS)('LIVE-2 LIST-1 GRID-1 the monkey plays the live class with $size,
   expect(panel).toMatchObject({ behindCount: 0, nodeCount: honest.length });
 
   await live.look('leader');
-  const leader = await live.leaderAmong(honest);
   const voterCount = Math.min(honest.length, MAX_VOTERS);
   const reach = `${voterCount} of ${voterCount} voters, and a quorum is ${Math.floor(voterCount / 2) + 1}`;
-  await live.says(`${live.placeOf(leader.id)} leads in term ${stateOf(leader).term}. Its heartbeats reach ${reach}.`);
+  const isSaid = (leader: Student) =>
+    live.sentence ===
+    `${live.placeOf(leader.id)} leads in term ${stateOf(leader).term}. Its heartbeats reach ${reach}.`;
+  await room.until('one leader of all voters', () => honest.some(isSaid), 300_000);
   expect([...leaderByTerm].filter(([, leaders]) => leaders.size > 1)).toEqual([]);
   // A liar may break its own page.
   world.errors.splice(

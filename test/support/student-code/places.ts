@@ -130,7 +130,7 @@ const liveClass: Place = {
   async raft(code) {
     const cluster = orderedCluster({ nodes: 5, protocols: (node) => node.add(gridRaft) });
     const ids = idsOf(cluster);
-    const election = { lineage: 1, firstVoters: ids, wantedVoters: ids, timeoutMs: 600, removedCount: 0 };
+    const election = { lineage: 1, firstVoters: ids, wantedVoters: ids, hopMs: 0, crossingMs: 0, removedCount: 0 };
     const problems: CodeProblem[] = [];
     const running = indexesOf(cluster).map((index) => {
       const runAsStep = (step: () => void) => cluster.members[index]!.node.dispatch(step);

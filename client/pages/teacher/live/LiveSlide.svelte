@@ -4,13 +4,14 @@
   import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
   import type { ObservedNode } from '#src/lesson/observer/observed.ts';
   import type { NodeId } from '#src/node/vocabulary.ts';
-  import { LIST_ENGINE_NAMES } from '#src/room/live/live-class.ts';
+  import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
   import LazyComponent from '../../../ui/LazyComponent.svelte';
   import { shortName } from '../../../views/slides/layout/pieces.ts';
   import Marks from '../../../views/slides/Marks.svelte';
   import Sentence from '../../../views/slides/Sentence.svelte';
   import type { NodeAndLinkFaults } from './class-marks.ts';
   import ClassPicture from './ClassPicture.svelte';
+  import { ELECTION_NOTES } from './election-marks.ts';
   import { CLASS_FRAME, SMALL_CLASS_FRAME } from './grid.ts';
   import { LEGEND_FRAME, legendMarks, WHY_FRAME } from './list-marks.ts';
   import { describeLivePanel, panelFrameOf, panelMarks } from './panel-marks.ts';
@@ -46,12 +47,14 @@
 
   const networkNote = $derived.by(() => {
     if (note !== '') return note;
+    // Those notes need the whole line.
+    if (panel?.kind === 'election' && panel.note !== 'quorum') return '';
     if (panel?.kind === 'writes')
       return panel.isLatest
         ? 'All replicas compare the same timestamps, so they agree.'
         : 'The class has written newer lists since, and the same rule chose among those.';
     if (panel?.kind === 'copies')
-      return `Deleted items stay, as tombstones. ${LIST_ENGINE_NAMES[panel.library]} has ${panel.tombstoneCount} of them.`;
+      return `Deleted items stay, as tombstones. ${ENGINE_WORDS[panel.library].name} has ${panel.tombstoneCount} of them.`;
     if (view.conflict) {
       const [loser, winner] = [view.conflict.loser, view.conflict.winner].map((id) => shortName(cast, id));
       return {
@@ -66,9 +69,7 @@
     return activity.hopMs > 0 ? `Slow motion: each hop takes ${activity.hopMs / 1_000} seconds.` : '';
   });
   const lensNote = $derived.by(() => {
-    if (Object.keys(view.timers ?? {}).length > 0) return 'A pink ring is an election timeout running out.';
-    if (view.markedVoters?.length) return 'Only those with a tick vote.';
-    if (panel?.kind === 'election') return 'A quorum is more than half of the voters.';
+    if (panel?.kind === 'election') return ELECTION_NOTES[panel.note];
     if (panel?.kind === 'vectors') return 'A node has the colour of the edit that it got first.';
     if (panel?.kind === 'sides') return 'In colour: put on or moved since the split.';
     if (panel?.kind === 'copies') return `An id is ${panel.library === 'yjs' ? 'client:clock' : 'counter@actor'}.`;

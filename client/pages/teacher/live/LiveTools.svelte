@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { LiveChange } from '#src/lesson/lead/press.ts';
   import type { LiveView } from '#src/lesson/observer/live/live-view.ts';
-  import { enginesOf, LIST_ENGINE_NAMES, type LiveSettings, SHARED } from '#src/room/live/live-class.ts';
+  import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
+  import { enginesOf, HOP_TIMES_MS, type LiveSettings, SHARED } from '#src/room/live/live-class.ts';
   import type { TeacherActions, TeacherSnapshot } from '../../../session/teacher/teacher-snapshot.ts';
   import Button from '../../../ui/Button.svelte';
   import ConfirmButton from '../../../ui/ConfirmButton.svelte';
@@ -27,7 +28,6 @@
   const set = (settings: LiveSettings) => onchange({ do: 'set', settings });
   let nextShares = $derived(shares);
 
-  const HOP_TIMES_MS = [0, 100, 200, 400, 1_000, 2_000];
   const hopTimesMs = $derived([...new Set([...HOP_TIMES_MS, activity.hopMs])].sort((a, b) => a - b));
 </script>
 
@@ -64,7 +64,7 @@
       </select>
       <select aria-label="Why?" bind:value={() => activity.why, (why) => set({ why, paused: paused || why !== null })}>
         <option value={null}>{activity.why === null ? 'Why?' : 'The lists'}</option>
-        {#each enginesOf(activity) as engine (engine)}<option value={engine}>{LIST_ENGINE_NAMES[engine]}</option>{/each}
+        {#each enginesOf(activity) as engine (engine)}<option value={engine}>{ENGINE_WORDS[engine].name}</option>{/each}
       </select>
     {:else if panel?.kind !== 'texts'}
       <div class="flex-row">

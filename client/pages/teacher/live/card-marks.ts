@@ -1,7 +1,11 @@
 import type { Ink, Mark } from '../../../views/slides/layout/marks.ts';
+import type { Piece } from '../../../views/slides/layout/pieces.ts';
+import { CLASS_FRAME } from './grid.ts';
 
 /** What all panels of the lenses are made of: cards, and lines of text. */
 
+export const PANEL_FRAME = { width: 352, height: CLASS_FRAME.height };
+export const PADDING = 14;
 export const CARD_GAP = 8;
 
 export function card(width: number, top: number, height: number, ink?: Ink): Mark {
@@ -24,3 +28,6 @@ export function text(
 ): Mark[] {
   return [{ kind: 'text', text: words, x, y, ink, fontPx, anchor }];
 }
+
+export const startingAt = (name: Piece, x: number, y: number): Mark[] =>
+  name.at({ x: 0, y }).map((mark) => ({ ...mark, x, anchor: 'start' as const }));

@@ -20,6 +20,7 @@ import {
   textPiece,
 } from '../../../views/slides/layout/pieces.ts';
 import { conditionWords, ruleWords } from '../../../views/words/rule-words.ts';
+import { ringMark, secondsLeft } from './election-marks.ts';
 import { along, type Grid, middleWireOf, SLEEPER_SCALE } from './grid.ts';
 
 /** The faults that are set under ‘Look closer’. */
@@ -217,7 +218,7 @@ function conditionMarks(
 }
 
 function seatMarks(
-  { activity, tones = {}, roles = {} }: LiveView,
+  { activity, tones = {} }: LiveView,
   seat: number,
   grid: Grid,
   cast: Cast,
@@ -245,12 +246,7 @@ function seatMarks(
   }
   // A student who is still arriving has a seat, but no links yet.
   if (state === 'absent') return node?.present ? facePiece({ id }, cast, smallRadius).at(centre) : [];
-  const hasSuccessor = Object.values(roles).includes('leader');
-  const label =
-    roles[id] === 'old leader'
-      ? textPiece(hasSuccessor ? 'old leader' : 'no quorum', { ink: 'bad', fontPx: 23 })
-      : name;
-  return [...facePiece({ id, tone: tones[id] }, cast, radius).at(centre), ...(namePx > 0 ? label.at(below) : [])];
+  return [...facePiece({ id, tone: tones[id] }, cast, radius).at(centre), ...(namePx > 0 ? name.at(below) : [])];
 }
 
 /** A word that covers what is behind it. */
@@ -261,26 +257,27 @@ function wordMarks(word: string, ink: Ink, place: Point): Mark[] {
 
 /** A leader wears a crown, and a candidate raises its hand. A ring that runs out is an election timeout. */
 function electionMarks(
-  { activity, roles = {}, timers = {}, markedVoters = [] }: LiveView,
+  { activity, panel, roles = {}, tones = {}, markedVoters = [] }: LiveView,
   seat: number,
   grid: Grid,
 ): Mark[] {
   const { id } = activity.seats[seat]!;
   const [{ x, y }, { radius }] = [grid.centreOf(seat), grid];
-  const [role, share] = [roles[id], timers[id]];
+  const role = roles[id];
+  const timeouts = panel?.kind === 'election' ? panel.timeouts : [];
+  const timeout = timeouts.find((each) => each.id === id);
   const signPx = Math.min(Math.max(1.5 * radius, 36), 56);
-  const badge = (sign: 'hand' | 'yes', ink: 'blue' | 'text', size: number) =>
+  const badge = (sign: 'hand' | 'yes', ink: Ink, size: number) =>
     roundSign(sign, 'paper', { fill: ink }, size).at({ x: x + 0.95 * radius, y: y - 0.75 * radius });
   const marks: Mark[] = [];
-  if (share !== undefined) {
-    // An arc can't end where it begins.
-    const angle = 2 * Math.PI * Math.min(share, 0.999);
-    const end = `${x + radius * Math.sin(angle)} ${y - radius * Math.cos(angle)}`;
-    const d = `M${x} ${y - radius}A${radius} ${radius} 0 ${Number(share > 0.5)} 1 ${end}`;
-    marks.push({ kind: 'path', d, stroke: 'pink', strokeWidth: Math.min(radius / 3.5, 10) });
+  if (timeout) marks.push(ringMark(timeout, { x, y }, radius, timeout === timeouts[0]));
+  if (timeout && timeout === timeouts[0]) {
+    const seconds = textPiece(secondsLeft(timeout), { ink: 'paper', fontPx: 26 });
+    const label = framed(seconds, { width: seconds.width + 8, height: 32 }, 10, { fill: 'text' });
+    marks.push(...label.at({ x: x - radius - 0.2 * seconds.width, y: y - radius }));
   }
   if (markedVoters.includes(id)) marks.push(...badge('yes', 'text', Math.max(0.8 * radius, 16)));
-  if (role === 'candidate') marks.push(...badge('hand', 'blue', 0.8 * signPx));
+  if (role === 'candidate') marks.push(...badge('hand', tones[id] ?? 'blue', 0.8 * signPx));
   else if (role)
     marks.push(
       ...signPiece('crown', role === 'leader' ? 'crown' : 'muted', signPx).at({ x, y: y - radius - 0.12 * signPx }),

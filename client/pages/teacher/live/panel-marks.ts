@@ -1,6 +1,4 @@
 import {
-  type Camp,
-  type ElectionPanel,
   type LiveView,
   type SidesPanel,
   type SpreadPanel,
@@ -12,14 +10,12 @@ import type { Cast } from '#src/room/slides/words.ts';
 import { tilePiece, tileRows, tileStepFor } from '../../../views/live/tiles.ts';
 import { pathThrough } from '../../../views/slides/layout/arrows.ts';
 import type { Mark } from '../../../views/slides/layout/marks.ts';
-import { facePiece, namePiece, type Piece, signPiece } from '../../../views/slides/layout/pieces.ts';
-import { CLASS_FRAME } from './grid.ts';
+import { namePiece } from '../../../views/slides/layout/pieces.ts';
+import { describeElection, electionMarks } from './election-marks.ts';
 import { copiesMarks, describeListPanel, LISTS_FRAME, replicaMarks, WHY_FRAME, writesMarks } from './list-marks.ts';
-import { card, CARD_GAP, text } from './card-marks.ts';
+import { card, CARD_GAP, PADDING, PANEL_FRAME, startingAt, text } from './card-marks.ts';
 
 /** Draws a lens's panel, which stands beside the class. */
-
-const PANEL_FRAME = { width: 352, height: CLASS_FRAME.height };
 
 /** The three lists take most of the class's room, and ‘Why?’ all of it. */
 export function panelFrameOf({ panel }: LiveView) {
@@ -28,7 +24,6 @@ export function panelFrameOf({ panel }: LiveView) {
 }
 
 const { width: WIDTH, height: HEIGHT } = PANEL_FRAME;
-const PADDING = 14;
 
 export function panelMarks({ panel, activity: { shares } }: LiveView, cast: Cast): Mark[] {
   switch (panel?.kind) {
@@ -126,9 +121,6 @@ function vectorMarks({ things, rows, otherRowCount, verdict }: VectorsPanel, cas
   ];
 }
 
-const startingAt = (name: Piece, x: number, y: number): Mark[] =>
-  name.at({ x: 0, y }).map((mark) => ({ ...mark, x, anchor: 'start' as const }));
-
 function sideMarks({ sides }: SidesPanel): Mark[] {
   const height = (HEIGHT + CARD_GAP) / sides.length - CARD_GAP;
   const box = { width: WIDTH - 2 * PADDING, height: height - 62 };
@@ -141,62 +133,6 @@ function sideMarks({ sides }: SidesPanel): Mark[] {
       ...tileRows(things ?? [], PADDING, top + 52, box.width, step),
     ];
   });
-}
-
-function electionMarks({ camps, electorate }: ElectionPanel, cast: Cast): Mark[] {
-  if (camps.length === 0)
-    return [
-      card(WIDTH, 0, HEIGHT),
-      ...text('No leader', WIDTH / 2, 190, { fontPx: 44 }),
-      ...(electorate ? quorumMarks({ ...electorate, count: 0, tone: undefined }, 280) : []),
-    ];
-  const height = (HEIGHT + CARD_GAP) / camps.length - CARD_GAP;
-  return camps.flatMap((camp, index) => {
-    const { head, role, term, count, voterCount, tone } = camp;
-    const cardTop = index * (height + CARD_GAP);
-    const top = cardTop + (height - 250) / 2;
-    const sign =
-      role === 'candidate'
-        ? signPiece('hand', 'blue', 36)
-        : signPiece('crown', role === 'leader' ? 'crown' : 'muted', 48);
-    const title = role === 'old leader' && !camps.some((other) => other.role === 'leader') ? 'no quorum' : role;
-    return [
-      card(WIDTH, cardTop, height, tone),
-      ...facePiece({ id: head, tone }, cast, 40).at({ x: 64, y: top + 78 }),
-      ...sign.at({ x: role === 'candidate' ? 100 : 64, y: top + (role === 'candidate' ? 36 : 28) }),
-      ...text(title, 128, top + 28, { ink: tone ?? 'text', fontPx: 32, anchor: 'start' }),
-      ...startingAt(namePiece({ id: head }, cast, 200)!, 128, top + 60),
-      ...text(`in term ${term}`, 128, top + 90, { fontPx: 28, anchor: 'start' }),
-      ...text(
-        role === 'candidate' ? `${counted(count, 'vote')} of ${voterCount}` : `${count} of ${voterCount} voters`,
-        128,
-        top + 122,
-        { ink: tone ?? 'text', fontPx: 26, anchor: 'start' },
-      ),
-      ...quorumMarks(camp, top + 150),
-    ];
-  });
-}
-
-/** A bar with a place for each voter, and a line behind the place that makes a quorum. */
-function quorumMarks(
-  { count, voterCount, quorum, tone }: Pick<Camp, 'count' | 'voterCount' | 'quorum' | 'tone'>,
-  top: number,
-): Mark[] {
-  const [left, height] = [PADDING + 6, 44];
-  const step = (WIDTH - 2 * left) / Math.max(1, voterCount);
-  const places = (from: number, to: number) =>
-    Array.from(
-      { length: to - from },
-      (_, i) => `M${left + (from + i) * step + 1} ${top}h${step - 2}v${height}h${2 - step}z`,
-    ).join('');
-  const quorumX = left + Math.min(quorum, voterCount) * step;
-  return [
-    { kind: 'path', d: places(0, count), fill: tone ?? 'muted' },
-    { kind: 'path', d: places(count, voterCount), fill: 'faint', opacity: 0.35 },
-    { kind: 'path', d: `M${quorumX} ${top - 8}v${height + 18}`, stroke: 'text', strokeWidth: 4 },
-    ...text(`quorum: ${quorum}`, Math.min(quorumX, WIDTH - 80), top + height + 28, { fontPx: 26 }),
-  ];
 }
 
 /** The same for a screen reader. */
@@ -222,14 +158,7 @@ export function describeLivePanel({ panel, activity: { shares } }: LiveView): st
         )
         .join(' ');
     case 'election':
-      return (
-        panel.camps
-          .map(
-            ({ role, term, count, quorum }) =>
-              `The ${role} of term ${term} has ${counted(count, 'voter')}, and a quorum is ${quorum}.`,
-          )
-          .join(' ') || 'No leader.'
-      );
+      return describeElection(panel);
     case 'replicas':
     case 'writes':
     case 'copies':

@@ -57,7 +57,10 @@ export class TabLive {
     if (this.#running === null) return;
     const { node, raft, raftSwitch } = this.#running;
     const { live, raft: studentRaft } = this.#tab.choices;
-    node.dispatch(() => raft.setElection(this.#tab.choices.live?.election ?? null));
+    node.dispatch(() => {
+      const { election = null, seats } = this.#tab.choices.live ?? {};
+      raft.setElection(election, seats?.[0]?.state !== 'awake');
+    });
     raftSwitch.choose((live && studentRaft?.code) ?? null);
   }
 

@@ -1,4 +1,5 @@
 import type { Attendee, Availability, Presence } from '#src/lesson/lead/presence.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { isTeamLabOpen } from '#src/room/plugs/pulled-plugs.ts';
 import { MAX_SIMULATED_STUDENTS } from '../../simulated/settings.ts';
 import type { ObservedNode } from '#src/lesson/observer/observed.ts';
@@ -6,7 +7,7 @@ import type { SleepDepth } from '#src/lesson/observer/sleepers.ts';
 import type { TaughtRoom } from '../taught-room.ts';
 
 /** Sums up which nodes can take part in a lab, for the state machine that leads the class (`src/lesson/lead/`). */
-export function classPresence({ observer, simulatedStudents }: TaughtRoom): Presence {
+export function classPresence({ observer, simulatedStudents }: TaughtRoom, liveLeader: NodeId | null): Presence {
   const isServerConnected = observer.roomConnection.signaling.connected;
   const { roomState } = observer;
   // A plug that the teacher has pulled stays out for as long as the teacher likes.
@@ -41,6 +42,7 @@ export function classPresence({ observer, simulatedStudents }: TaughtRoom): Pres
     areLinked: (teams) => observer.areLinked(teams),
     removed: observer.roomConnection.mesh.banned,
     reportsCut: (from, to) => observer.reportsCut(from, to),
+    liveLeader,
   };
 }
 

@@ -1,6 +1,7 @@
 import { CATALOGUE } from '#src/course/catalogue.ts';
 import { update } from '#src/lesson/lead/lead.ts';
 import { type LeadEffect, type LeadEvent, type LeadState, newLead, openClassLabOf } from '#src/lesson/lead/state.ts';
+import type { NodeId } from '#src/node/vocabulary.ts';
 import { classLabOf, teamLabOf } from '#src/room/lesson.ts';
 import { messageOf } from '../../../platform/error-message.ts';
 import { randomHex } from '../../../platform/random.ts';
@@ -26,15 +27,17 @@ export class LeadRunner {
   whatIfCheck: Promise<unknown> = Promise.resolve();
   readonly #room: TaughtRoom;
   readonly #labWatch: LabWatch;
+  readonly #liveLeader: () => NodeId | null;
   readonly #onChange: () => void;
   /** Follows the students' edits of the board. It's downloaded when a class lab first opens. */
   #boardWatch: BoardWatch | 'loading' | null = null;
   #simulateCount = 0;
   #isStopped = false;
 
-  constructor(room: TaughtRoom, labWatch: LabWatch, onChange: () => void) {
+  constructor(room: TaughtRoom, labWatch: LabWatch, liveLeader: () => NodeId | null, onChange: () => void) {
     this.#room = room;
     this.#labWatch = labWatch;
+    this.#liveLeader = liveLeader;
     this.#onChange = onChange;
     const { hasProjector } = room;
     this.state = newLead({ seed: randomHex(16), catalogue: CATALOGUE, hasProjector, ...this.#readClocks() });
@@ -50,7 +53,7 @@ export class LeadRunner {
     const observation = {
       ...this.#readClocks(),
       room: this.#room.observer.roomState,
-      presence: classPresence(this.#room),
+      presence: classPresence(this.#room, this.#liveLeader()),
       labs: this.#labWatch.labs,
       votes: this.#labWatch.votes,
       openLab: this.#labWatch.openLab,

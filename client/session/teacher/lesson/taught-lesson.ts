@@ -276,7 +276,8 @@ export class TaughtLesson {
     if (isLeading !== (this.#runner !== null)) {
       this.#runner?.stop();
       this.#heard = null;
-      this.#runner = isLeading ? new LeadRunner(this.#room, this.labWatch, () => this.#onStatus()) : null;
+      const liveLeader = () => (this.#liveWatch === 'loading' ? null : (this.#liveWatch?.leader ?? null));
+      this.#runner = isLeading ? new LeadRunner(this.#room, this.labWatch, liveLeader, () => this.#onStatus()) : null;
       this.#runner?.dispatch({ type: 'refresh' });
     }
     this.#options.onChange();

@@ -5,7 +5,7 @@ import type { VersionVector } from '../../../node/replica.ts';
 import type { Standing } from '../../../protocols/raft/grid/standing.ts';
 import type { ListLibrary, LiveClass } from '../../../room/live/live-class.ts';
 import { placeOf } from '../../../room/live/seating.ts';
-import type { Hop, ShownThing, TextsPanel, TwoLeaders } from './live-view.ts';
+import type { Hop, ShownThing, TextsPanel, TwoLeaders, Winner } from './live-view.ts';
 
 /** All that the lenses may know of the live class at one moment. It comes from signed edits and from the nodes' reports. */
 export interface LiveFacts {
@@ -16,6 +16,8 @@ export interface LiveFacts {
   /** The edits that have moved a thing, or changed the text, in causal order. */
   readonly edits: readonly LiveEdit[];
   readonly text: Pick<TextsPanel, 'edits' | 'offers'>;
+  /** Those of the latest elections, the oldest first. */
+  readonly winners: readonly Winner[];
   readonly twoLeaders: TwoLeaders | null;
   has(node: NodeId, edit: Edit): boolean;
   /** Null for the author, and if this page hasn't heard how the node got the edit. */

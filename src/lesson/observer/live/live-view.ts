@@ -18,7 +18,15 @@ export interface LiveView extends LensView {
   readonly twoLeaders: TwoLeaders | null;
 }
 
-/** Both have reported that they lead in this term. */
+/** A node that has reported that it leads. Each configuration of voters has its own elections. */
+export interface Winner extends Pick<Standing, 'lineage' | 'epoch' | 'term'> {
+  readonly id: NodeId;
+  /** When it has first said so, and when last. */
+  readonly since: Milliseconds;
+  until: Milliseconds;
+}
+
+/** Both have reported that they lead in this term, with the same voters. */
 export interface TwoLeaders {
   readonly term: number;
   readonly ids: readonly [NodeId, NodeId];
@@ -50,8 +58,6 @@ export interface LensView {
   /** Why last write wins has dropped the newest of the moves that it has got wrong. */
   readonly conflict?: ShownConflict;
   readonly roles?: { readonly [id: NodeId]: Camp['role'] };
-  /** The share of each election timeout that is left, at the nodes that follow nobody. */
-  readonly timers?: { readonly [id: NodeId]: number };
   /** Empty if everybody votes. */
   readonly markedVoters?: readonly NodeId[];
 }
@@ -195,8 +201,18 @@ export interface TextsPanel {
 export interface ElectionPanel {
   readonly kind: 'election';
   readonly camps: readonly Camp[];
-  /** That of the largest partition. Null until a node has reported. */
+  /** While the class waits for a candidate, the election timeouts that run out next. */
+  readonly timeouts: readonly ShownTimeout[];
+  /** That of the partition with a quorum, or else of the largest. Null until a node has reported. */
   readonly electorate: Pick<Camp, 'voterCount' | 'quorum'> | null;
+  /** What the line below the picture explains. */
+  readonly note:
+    'quorum' | 'timeouts' | 'votes' | 'different voters' | 'voters changed' | 'elected again' | 'not added' | 'hall';
+}
+
+export interface ShownTimeout {
+  readonly id: NodeId;
+  readonly leftMs: Milliseconds;
 }
 
 /** A leader with its followers, or a candidate with those who have voted for it. */
@@ -209,6 +225,8 @@ export interface Camp {
   readonly ids: readonly NodeId[];
   /** How many of them are voters. */
   readonly count: number;
+  /** Of those, the voters whose votes have reached the candidate, or whom the leader's heartbeats have reached. */
+  readonly arrivedCount: number;
   /** Of the configuration that is in force in its partition. */
   readonly voterCount: number;
   readonly quorum: number;

@@ -16,7 +16,7 @@ import { FollowedEdit, type LiveEdit, type LiveFacts, type SeenArrival } from '.
 import { clocksLens } from './clocks-lens.ts';
 import { gossipLens } from './gossip-lens.ts';
 import { leaderLens } from './leader-lens.ts';
-import type { LensView, LiveView, TwoLeaders } from './live-view.ts';
+import type { LensView, LiveView, TwoLeaders, Winner } from './live-view.ts';
 import { mergeLens } from './merge-lens.ts';
 
 /** The protocols whose annotations a watch has to be given. */
@@ -75,8 +75,8 @@ export class LiveWatch {
   readonly #arrivals = new Map<NodeId, (Arrival & SeenArrival)[]>();
   #arrivalCount = 0;
   readonly #standings = new Map<NodeId, { readonly standing: Standing; readonly at: Milliseconds }>();
-  /** By lineage and term: the first node that has reported to lead. */
-  readonly #leaders = new Map<string, NodeId>();
+  /** For each term, the first node that has reported to lead. The oldest come first. */
+  readonly #winners: Winner[] = [];
   #twoLeaders: (TwoLeaders & Pick<Standing, 'lineage'>) | null = null;
   #activity: LiveClass | null = null;
   #periods: readonly Period[] = [];
@@ -151,7 +151,7 @@ export class LiveWatch {
   add(event: Annotation): void {
     const standing = readStanding(event);
     if (standing !== null) this.#standings.set(event.node, { standing, at: event.at });
-    if (standing?.role === 'leader') this.#addLeader(event.node, standing);
+    if (standing?.role === 'leader') this.#addLeader(event, standing);
     const arrival = readArrival(event);
     if (arrival === null) return;
     const arrivals = this.#arrivals.get(event.node) ?? [];
@@ -160,12 +160,19 @@ export class LiveWatch {
     this.#arrivals.set(event.node, arrivals);
   }
 
-  #addLeader(id: NodeId, { lineage, term }: Standing): void {
-    const key = `${lineage} ${term}`;
-    const first = this.#leaders.get(key) ?? id;
-    if (first !== id) this.#twoLeaders = { lineage, term, ids: [first, id] };
-    this.#leaders.set(key, first);
-    if (this.#leaders.size > MAX_REMEMBERED_TERMS) this.#leaders.delete(this.#leaders.keys().next().value!);
+  /** The node that has last won an election. */
+  get leader(): NodeId | null {
+    return this.#winners.at(-1)?.id ?? null;
+  }
+
+  #addLeader({ node: id, at }: Annotation, { lineage, epoch, term }: Standing): void {
+    const first = this.#winners.findLast(
+      (each) => each.lineage === lineage && each.epoch === epoch && each.term === term,
+    );
+    if (first === undefined) this.#winners.push({ id, lineage, epoch, term, since: at, until: at });
+    else if (first.id === id) first.until = at;
+    else this.#twoLeaders = { lineage, term, ids: [first.id, id] };
+    if (this.#winners.length > MAX_REMEMBERED_TERMS) this.#winners.shift();
   }
 
   #factsOf({ activity, edition, now, isReplay }: LiveMoment): LiveFacts {
@@ -210,6 +217,7 @@ export class LiveWatch {
       partitions: partitionsOf(activity),
       edits: isReplay ? edits.filter(({ edit }) => board.madeAt(edit) <= now) : edits,
       text: { edits: board.edits, offers: this.#boards.offers.codeByNode(activity.seats.map(({ id }) => id)) },
+      winners: this.#winners.filter(({ lineage }) => lineage === activity.election.lineage),
       twoLeaders: this.#twoLeaders?.lineage === activity.election.lineage ? this.#twoLeaders : null,
       // A node reports an arrival at once, and all that it has a moment later.
       has: (node, edit) => hasSeenEdit(claims.get(node) ?? new Map(), edit) || arrivalOf(node, edit) !== null,

@@ -22,8 +22,8 @@ export const configurationSchema = v.object({
   /** Counts the configurations of a lineage, from 0. */
   epoch: count,
   voters: arrayUpTo(nodeIdSchema, MAX_VOTERS),
-  /** The leader that has proposed it, which goes on leading in the same term, and its signature. Null in the first. */
-  proposer: v.nullable(v.object({ id: nodeIdSchema, term: count, proof: text(2 * MAX_PROOF_BYTES) })),
+  /** The leader that has proposed it, and its signature. Null in the first. */
+  proposer: v.nullable(v.object({ id: nodeIdSchema, proof: text(2 * MAX_PROOF_BYTES) })),
 });
 export type Configuration = v.InferOutput<typeof configurationSchema>;
 
@@ -41,13 +41,11 @@ const entrySchema = v.object({
   }),
 });
 
-/** The RPCs of `../contract.ts`. Equal ones travel as one, with their voters' indexes in the configuration. */
-const to = arrayUpTo(integerBetween(0, MAX_VOTERS - 1), MAX_VOTERS);
-const requestSchema = v.variant('type', [
-  v.object({ type: v.literal('vote'), to, body: v.object({ term: count, lastIndex: logIndex, lastTerm: count }) }),
+/** The RPCs of `../contract.ts`, and the probe by which a leader learns whether it can reach a node. */
+const questionSchema = v.variant('type', [
+  v.object({ type: v.literal('vote'), body: v.object({ term: count, lastIndex: logIndex, lastTerm: count }) }),
   v.object({
     type: v.literal('append'),
-    to,
     body: v.object({
       term: count,
       prevIndex: logIndex,
@@ -56,8 +54,15 @@ const requestSchema = v.variant('type', [
       commit: logIndex,
     }),
   }),
+  v.object({ type: v.literal('probe') }),
 ]);
-export type Request = v.InferOutput<typeof requestSchema>;
+export type Question = v.InferOutput<typeof questionSchema>;
+
+/** Equal questions travel as one. A voter is named by its index in the configuration, and another node by its id. */
+const requestSchema = v.object({
+  question: questionSchema,
+  to: arrayUpTo(v.union([integerBetween(0, MAX_VOTERS - 1), nodeIdSchema]), 2 * MAX_VOTERS),
+});
 
 /** A leader's followers differ in a few ways at most: by how much of its log they have. */
 export const MAX_REQUESTS_PER_FLOOD = 8;

@@ -2,6 +2,8 @@ import * as v from 'valibot';
 import { TokenBucket } from '../../../node/network/token-bucket.ts';
 import type { Cancel, Host } from '../../../node/runtime/host.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
+import { encodedBytes } from '../../../node/wire/frame.ts';
+import { MAX_VOTERS } from '../../../room/live/live-class.ts';
 import {
   type Configuration,
   type Flood,
@@ -9,13 +11,13 @@ import {
   type GridRaftMessage,
   type GridRaftMessageOf,
   MAX_REQUESTS_PER_FLOOD,
+  type Question,
   type Reply,
   replySchema,
-  type Request,
 } from './messages.ts';
 
 /**
- * Carries one configuration's RPCs from neighbour to neighbour. Requests are flooded, and each node remembers who gave it
+ * Carries RPCs from neighbour to neighbour. Requests are flooded, and each node remembers who gave it
  * the origin's latest flood. Replies go back along those links.
  *
  * A node on the way can delay or drop a message, which Raft tolerates. It can't forge one.
@@ -26,66 +28,77 @@ export interface Answer {
   readonly yes: boolean;
 }
 
-export interface RelayListener {
-  /** Every node gets each request, voter or not. `answer` is null unless it's for this one. */
-  onRequest(origin: NodeId, request: Request, answer: ((answer: Answer) => void) | null): void;
-}
+/** Every node gets each question, voter or not. `answer` is null unless it's for this one. */
+type OnQuestion = (origin: NodeId, question: Question, answer: ((answer: Answer) => void) | null) => void;
 
 /** Requests that follow a flood within this time share the next one. */
 const BATCH_MS: Milliseconds = 100;
 
-/** Twice what an honest origin can send, because links bunch messages up. */
-const FLOOD_RATE = { burst: 20, perSecond: (2 * 1_000) / BATCH_MS };
+/**
+ * The bytes of one origin's floods that a node passes on. Each crosses every link, so a class of 28 sends them about 60
+ * times. A heartbeat has 250, and a change of voters sends its entry of 1,000 in up to twenty floods.
+ */
+const FLOOD_BYTES = { burst: 24_000, perSecond: 2_000 };
+
+/** A flood is also charged for each reply that it asks for. That has 110 bytes, but only crosses about four links. */
+const BYTES_PER_REPLY = 7;
 
 /** A reply comes within a few heartbeats, or not at all. */
 const MAX_OPEN_FLOODS = 32;
+const MAX_REPLY_CREDIT = MAX_OPEN_FLOODS * MAX_VOTERS;
 
-/** A request, with those who wait for each voter's answer. */
+/** What a node remembers of a voter that floods. */
+interface Origin extends Pick<Flood, 'incarnation' | 'number'> {
+  /** The neighbour that has brought its latest flood. */
+  readonly via: NodeId;
+  readonly quota: TokenBucket;
+  /** How many more replies are passed on to it. Only its floods add to that, so made-up replies can't go far. */
+  replyCredit: number;
+}
+
+/** A question, with those who wait for each node's answer. */
 interface OpenRequest {
-  readonly request: Omit<Request, 'to'>;
+  readonly question: Question;
   readonly key: string;
   readonly waiting: Map<NodeId, (answer: Answer) => void>;
 }
 
 export class Relay {
   readonly #host: Host<GridRaftMessage>;
-  readonly #configuration: Configuration;
-  readonly #listener: RelayListener;
-  readonly #nextNumber: () => number;
-  /** By origin: its latest flood, and the neighbour that has brought it. */
-  readonly #latest = new Map<NodeId, Pick<Flood, 'incarnation' | 'number'> & { via: NodeId; rate: TokenBucket }>();
+  readonly #onQuestion: OnQuestion;
+  #configuration: Configuration = { lineage: 0, epoch: 0, voters: [], proposer: null };
+  /** It rises through a whole incarnation, so no reply passes for that to a later flood. */
+  #floodCount = 0;
+  readonly #origins = new Map<NodeId, Origin>();
   #queue: OpenRequest[] = [];
   readonly #openFloods = new Map<number, readonly OpenRequest[]>();
   #floodedAt: Milliseconds = -Infinity;
   #cancelFlush: Cancel | null = null;
 
-  /** @param nextNumber rises through a whole incarnation, so no reply passes for that to a later flood */
-  constructor(
-    host: Host<GridRaftMessage>,
-    configuration: Configuration,
-    nextNumber: () => number,
-    listener: RelayListener,
-  ) {
+  constructor(host: Host<GridRaftMessage>, onQuestion: OnQuestion) {
     this.#host = host;
-    this.#configuration = configuration;
-    this.#nextNumber = nextNumber;
-    this.#listener = listener;
+    this.#onQuestion = onQuestion;
   }
 
-  stop(): void {
+  /** Forgets the requests of the configuration before. Voters keep their quotas, or a liar could refill its own. */
+  enter(configuration: Configuration): void {
+    this.#configuration = configuration;
     this.#cancelFlush?.();
+    [this.#queue, this.#cancelFlush] = [[], null];
+    this.#openFloods.clear();
+    for (const id of this.#origins.keys()) if (!configuration.voters.includes(id)) this.#origins.delete(id);
   }
 
   /** The neighbour through which this node has last heard from that origin. */
   viaOf(origin: NodeId): NodeId | null {
-    return this.#latest.get(origin)?.via ?? null;
+    return this.#origins.get(origin)?.via ?? null;
   }
 
-  ask(to: NodeId, request: Omit<Request, 'to'>, onAnswer: (answer: Answer) => void): void {
-    const key = JSON.stringify(request);
+  ask(to: NodeId, question: Question, onAnswer: (answer: Answer) => void): void {
+    const key = JSON.stringify(question);
     const shared = this.#queue.find((open) => open.key === key && !open.waiting.has(to));
     if (shared) shared.waiting.set(to, onAnswer);
-    else this.#queue.push({ request, key, waiting: new Map([[to, onAnswer]]) });
+    else this.#queue.push({ question, key, waiting: new Map([[to, onAnswer]]) });
     const waitMs = Math.max(0, this.#floodedAt + BATCH_MS - this.#host.monotonic());
     this.#cancelFlush ??= this.#host.after(waitMs, () => this.#flush());
   }
@@ -93,24 +106,26 @@ export class Relay {
   receiveFlood(from: NodeId, message: GridRaftMessageOf<'flood'>): void {
     const host = this.#host;
     const { origin, incarnation, number, requests } = message.flood;
-    const latest = this.#latest.get(origin);
+    const latest = this.#origins.get(origin);
     const isNew = !latest || (incarnation - latest.incarnation || number - latest.number) > 0;
     if (!isNew || origin === host.self || !this.#configuration.voters.includes(origin)) return;
     // Nodes only pass on what they have verified, so this neighbour has made it up.
     if (!host.hasSigned(origin, JSON.stringify(message.flood), message.proof)) return host.blame(from, 'signature');
-    const rate = latest?.rate ?? new TokenBucket(FLOOD_RATE, host.monotonic());
-    this.#latest.set(origin, { incarnation, number, via: from, rate });
-    if (!rate.take(1, host.monotonic())) return;
+    const { quota = new TokenBucket(FLOOD_BYTES, host.monotonic()), replyCredit = 0 } = latest ?? {};
+    const replyCount = requests.reduce((sum, { to }) => sum + to.length, 0);
+    const isPaid = quota.take(encodedBytes(message) + BYTES_PER_REPLY * replyCount, host.monotonic());
+    const credit = Math.min(MAX_REPLY_CREDIT, replyCredit + (isPaid ? replyCount : 0));
+    this.#origins.set(origin, { incarnation, number, via: from, quota, replyCredit: credit });
+    if (!isPaid) return;
     for (const id of host.neighbours()) if (id !== from) host.send(id, message);
-    const ownIndex = this.#configuration.voters.indexOf(host.self);
-    for (const [index, request] of requests.entries()) {
+    for (const [index, { question, to }] of requests.entries()) {
       const answer = ({ term, yes }: Answer) => {
         const reply: Reply = [origin, incarnation, number, index, host.self, term, yes];
         // A lie may have pushed the term beyond what neighbours accept, and they would blame this node.
         if (v.is(replySchema, reply))
           host.send(from, { type: 'reply', reply, proof: host.authenticate(origin, JSON.stringify(reply)) });
       };
-      this.#listener.onRequest(origin, request, request.to.includes(ownIndex) ? answer : null);
+      this.#onQuestion(origin, question, to.includes(this.#addressOf(host.self)) ? answer : null);
     }
   }
 
@@ -118,9 +133,10 @@ export class Relay {
     const host = this.#host;
     const [origin, incarnation, number, index, voter, term, yes]: Reply = message.reply;
     if (origin !== host.self) {
-      const via = this.viaOf(origin);
-      if (via !== null && via !== from) host.send(via, message);
-      return;
+      const known = this.#origins.get(origin);
+      if (known === undefined || known.via === from || known.replyCredit === 0) return;
+      known.replyCredit -= 1;
+      return host.send(known.via, message);
     }
     const waiting = incarnation === host.incarnation ? this.#openFloods.get(number)?.[index]?.waiting : undefined;
     const onAnswer = waiting?.get(voter);
@@ -131,20 +147,25 @@ export class Relay {
     onAnswer({ term, yes });
   }
 
+  #addressOf(id: NodeId): number | NodeId {
+    const index = this.#configuration.voters.indexOf(id);
+    return index === -1 ? id : index;
+  }
+
   #flush(): void {
     const host = this.#host;
     // Raft retries what doesn't fit.
     const open = this.#queue.slice(-MAX_REQUESTS_PER_FLOOD);
     [this.#queue, this.#cancelFlush, this.#floodedAt] = [[], null, host.monotonic()];
-    const { lineage, epoch, voters } = this.#configuration;
-    const requests = open.map(({ request, waiting }) => ({
-      ...request,
-      to: Array.from(waiting.keys(), (id) => voters.indexOf(id)),
+    const { lineage, epoch } = this.#configuration;
+    const requests = open.map(({ question, waiting }) => ({
+      question,
+      to: Array.from(waiting.keys(), (id) => this.#addressOf(id)),
     }));
     const draft = {
       origin: host.self,
       incarnation: host.incarnation,
-      number: this.#nextNumber(),
+      number: ++this.#floodCount,
       lineage,
       epoch,
       requests,

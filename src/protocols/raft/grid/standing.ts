@@ -9,7 +9,10 @@ import { MAX_VOTERS } from '../../../room/live/live-class.ts';
 export const GRID_RAFT = 'grid-raft';
 export const STANDING_KIND = 'standing';
 
-/** A log only has stop signs, one for each leader that has failed to commit its own. */
+/** It also records the voters of each configuration that it enters. */
+export const CONFIGURATION_KIND = 'configuration';
+
+/** A log has a stop sign, and then an entry for each later leader that has tried to commit it. */
 export const MAX_LOG_LENGTH = 50;
 
 /** A student's code can put anything into an error's message. */
@@ -25,12 +28,14 @@ const standingSchema = v.object({
   role: v.picklist(['leader', 'candidate', 'follower', 'learner']),
   term: count,
   votedFor: v.nullable(nodeIdSchema),
+  /** The votes that have reached a candidate, with its own. */
+  voteCount: integerBetween(0, MAX_VOTERS),
   /** The leader that it believes in. */
   leader: v.nullable(nodeIdSchema),
   /** The neighbour that has brought that leader's last heartbeat or, without a leader, its candidate's request. */
   via: v.nullable(nodeIdSchema),
-  /** The length of the election timeout that has just begun. Null for a leader and a learner. */
-  timeoutMs: v.nullable(v.pipe(v.number(), v.minValue(1), v.finite())),
+  /** What is left of its election timeout. Null for a leader and a learner. */
+  timeoutMs: v.nullable(v.pipe(v.number(), v.minValue(0), v.finite())),
   /** The term of each entry in its log, with spaces between them. */
   logTerms: v.pipe(v.string(), v.maxLength(17 * MAX_LOG_LENGTH)),
   /** Why a student's Raft has stopped at this node, which then runs ours. */

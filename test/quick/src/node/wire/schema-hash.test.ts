@@ -89,7 +89,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['signaling', 61, signaling.SIGNALING_VERSION, 'a07491950f9f0fcb'] as const),
+    ...(['signaling', 62, signaling.SIGNALING_VERSION, '344e17f4e548757f'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
@@ -111,7 +111,7 @@ type Spoken = Pick<typeof board, 'name' | 'version' | 'lane'> & { readonly schem
 const protocols: readonly [Spoken, version: number, hash: string, limits?: readonly number[]][] = [
   [membership, 6, '3e4d291824224c2e'],
   [STORE_PROTOCOL, 1, '62249c729bc613f0', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
-  [gridRaft, 3, 'f3e766dcc0c109d6'],
+  [gridRaft, 4, '4a14f59683a03cf5'],
   [broadcasts, 2, '25b7a651073d07e9', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 3, 'd4f7201c66a45dc2'],

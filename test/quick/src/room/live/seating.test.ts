@@ -9,6 +9,7 @@ import {
   middleWall,
   partitionsOf,
   rowsOf,
+  wallBehind,
   wiresOf,
 } from '#src/room/live/seating.ts';
 import { testNodeId } from '../../../../support/node-ids.ts';
@@ -77,6 +78,20 @@ test('newcomers don’t lead round a wall', () => {
     for (let count = firstCount; count < 60; count++) {
       cuts = cutsWithNewSeat(cuts, count);
       expect(classOf(seatsOf(count + 1), cuts).partitions).toHaveLength(2);
+    }
+  }
+});
+
+test('the wall behind a seat leaves it on the smaller of two sides', () => {
+  for (let count = 3; count <= tries(30, 100); count++) {
+    const seats = seatsOf(count);
+    for (const [seat, { id }] of seats.entries()) {
+      const links = linksOf({ seats, cuts: wallBehind(seat, count), slow: [], unplugged: [], otherCuts: [] });
+      const [larger, ...others] = partitionsOf({ seats, links });
+      // With three seats, the one in the corner is all that links the others.
+      if (count === 3 && seat === 0) continue;
+      expect([others.length, others[0]], `seat ${seat} of ${count}`).toEqual([1, expect.arrayContaining([id])]);
+      expect(larger!.length, `seat ${seat} of ${count}`).toBeGreaterThan(count === 28 ? 19 : count / 2);
     }
   }
 });
