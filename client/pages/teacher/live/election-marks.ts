@@ -21,7 +21,7 @@ const FULL_RING_MS: Milliseconds = 12_000;
 export const ELECTION_NOTES: { readonly [Note in ElectionPanel['note']]: string } = {
   quorum: 'A quorum is more than half of the voters.',
   timeouts: 'Every voter has an election timeout, and each heartbeat restarts it.',
-  votes: 'The arrows carry votes. In the bar, those still on their way are hollow.',
+  votes: 'Arrows to a candidate carry votes. In the bar, those still on their way are hollow.',
   'different voters': 'The counts differ: not all have heard that the voters have changed.',
   'voters changed': 'Phones came or went, and each change of voters takes a new term.',
   'elected again': 'A higher term deposed the leader, but it has won again.',
