@@ -188,3 +188,17 @@ test.for(CASES)(
       expect(Math.min(shown['missing or back'], shown.duplicates)).toBeGreaterThanOrEqual(0.95 * seeds);
   },
 );
+
+test('a phone that reloads in a quiet class gets its long list back, in whichever order its code arrives', async () => {
+  const room = await openClass();
+  const [student] = await room.join(4, { playsAlong: false, frameMs: 2_000 });
+  const live = await VirtualLiveClass.open(room);
+  const stop = live.keepTapping('relentless', new Random(1));
+  await room.pass(300_000);
+  stop();
+  await live.comesToRest();
+  for (let count = 0; count < 15; count++) {
+    await student.reload();
+    await room.until('its lists', () => student.shows.live?.lists.automerge instanceof Object);
+  }
+});

@@ -1,7 +1,12 @@
 import { constants } from 'node:perf_hooks';
 import { setTimeout as delay } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import type { Milliseconds } from '#src/node/vocabulary.ts';
 import type { VirtualClass } from './virtual-class.ts';
+
+setFlagsFromString('--expose-gc');
+const collectGarbage = runInNewContext('gc') as () => void;
 
 interface TimedEvent {
   readonly page: string;
@@ -31,9 +36,11 @@ export class Stalls {
 
   /**
    * The longest that one event has kept this page busy while `act` runs. All pages share one heap here, so a major
-   * garbage collection takes many times as long as in a tab. `ownMs` leaves those out, and `totalMs` doesn't.
+   * garbage collection takes many times as long as in a tab. It collects first, so that none is due. `ownMs` also leaves out any that
+   * comes anyway, and `totalMs` doesn't.
    */
   async longestDuring(title: string, act: () => Promise<unknown>) {
+    collectGarbage();
     const collections: PerformanceEntry[] = [];
     const observer = new PerformanceObserver((list) => collections.push(...list.getEntries()));
     observer.observe({ type: 'gc' });

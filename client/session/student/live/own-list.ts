@@ -90,6 +90,8 @@ export class OwnList {
       if (this.#list?.isFarBehind() || this.#latestOnThisList?.isPending) this.#catchUpSoon();
       if (tab.choices.live) redrawSoon();
     };
+    // This code may have arrived last, and a quiet class changes nothing.
+    this.#catchUpSoon();
   }
 
   /** Null until the student has a seat. It's on if their last move has put it on, whatever the engines have made of that. */
