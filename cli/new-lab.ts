@@ -2,20 +2,23 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import template from '#src/course/template/lab.ts?raw';
+import lostUpdate from '#src/course/template/lab.ts?raw';
+import printer from '#src/course/template/printer.ts?raw';
 import { problemWithName } from './own-labs/names.ts';
 import { commandLine, UsageError } from './usage.ts';
 
 /** `netsplit new-lab`: writes a small lab that works, for a lecturer to change. */
 
-const USAGE = `${commandLine('new-lab')} DIR/NAME
+const USAGE = `${commandLine('new-lab')} DIR/NAME [--printer]
 
 Writes a small lab that works to DIR/NAME/lab.ts, for you to change. DIR is the folder for
-all your labs. It gets a tsconfig.json, with which an editor checks them. The guide is docs/labs.md.`;
+all your labs. It gets a tsconfig.json, with which an editor checks them. The guide is docs/labs.md.
+
+  --printer   writes the guide's second example, about mutual exclusion, in the place of the lost update`;
 
 /** Returns the exit code. */
 export function newLab(args: string[]): number {
-  const options = { help: { type: 'boolean', short: 'h' } } as const;
+  const options = { printer: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } as const;
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   if (values.help) {
     console.log(USAGE);
@@ -29,7 +32,7 @@ export function newLab(args: string[]): number {
   if (existsSync(file)) throw new UsageError(`${file} exists already, and was left alone. Choose another name.`);
 
   mkdirSync(folder, { recursive: true });
-  writeFileSync(file, template);
+  writeFileSync(file, values.printer ? printer : lostUpdate);
   const configFile = resolve(labs, 'tsconfig.json');
   if (!existsSync(configFile)) writeFileSync(configFile, `${JSON.stringify(editorConfig(), null, 2)}\n`);
   const option = `--labs ${/\s/.test(labs) ? `"${labs}"` : labs}`;
@@ -38,7 +41,7 @@ export function newLab(args: string[]): number {
 Teach it, and see each save in the class:
   ${commandLine('start')} ${option}
 Check it with simulated classes:
-  ${commandLine('sim')} ${option} --points --scenario ${name}`);
+  ${commandLine('sim')} ${option} --scenario ${name}`);
   return 0;
 }
 

@@ -6,15 +6,10 @@ import { campaign, type FailedSeed, type Simulation } from '#src/simulator/scena
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { labToSimulate } from '#src/course/lab-to-simulate.ts';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
-import { describeHang } from '#src/simulator/rounds/hang.ts';
+import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
+import { CLASS_SIZES, playClasses } from '#src/simulator/rounds/lab-check.ts';
 import { PUZZLES } from '#src/course/puzzles.ts';
-import {
-  compareWithTheory,
-  countOutcomesByVariant,
-  CLASS_SIZES,
-  MIN_RIGHT_ANSWER_SHARE,
-  playClasses,
-} from '#src/simulator/rounds/lab-statistics.ts';
+import { compareWithTheory, countOutcomesByVariant, DEFAULT_VARIANT } from '#src/simulator/rounds/lab-statistics.ts';
 import { tryPuzzle } from '#src/simulator/what-if/puzzle.ts';
 import { fewestMoves } from '#src/simulator/what-if/fewest-moves.ts';
 import { recordingOf } from '#src/simulator/rounds/recording.ts';
@@ -31,24 +26,28 @@ import { endlessLoopText, watchForEndlessLoops } from './own-labs/endless-loops.
  * fewest changes (moves) to a lab's round that reach a goal.
  */
 
-const USAGE = `${commandLine('sim')} --scenario NAME [--nodes N] [--seed S] [--seeds K] [--labs DIR]
+const USAGE = `${commandLine('sim')} --labs DIR [--scenario NAME] [--nodes N] [--seed S] [--seeds K]
+${commandLine('sim')} --scenario NAME [--nodes N] [--seed S] [--seeds K]
 
-NAME is a scenario or a lab. It plays K seeds in virtual time, starting from S. The
-defaults are 100 seeds from 1, with 5 nodes, or 12 for a lab.
-
-For each seed that fails, it prints what's wrong, the smallest set of faults that
-causes it, and the command that replays it. For a lab, it compares measures with
-theory. A value that chance would give less than once in a million times is a failure.
+Both play K seeds in virtual time, starting from S: by default 100 seeds from 1.
 Exit code 0 if all is well, 1 if something failed, 2 for wrong options.
+
+The first checks your own labs in DIR, or only NAME. It plays every variant with classes
+of 7 and of 28, whose students are slow, leave or sleep. It fails if a property breaks
+that shouldn't, if more than 1 round in 20 shows another answer, or if a round stalls.
+With --seeds 1, it also lists the events of a round that has failed.
+
+In the second, NAME is a scenario, with 5 nodes by default, or one of our labs, with 12.
+For each seed of a scenario that fails, it prints what's wrong, the smallest set of faults
+that causes it, and the command that replays it. For a lab, it compares measures with
+theory. A value that chance would give less than once in a million times is a failure.
 
   --puzzles             looks for the fewest moves that solve each puzzle, or only the
                         puzzle NAME, and compares them with its solution
-  --points              counts the classes of 7 and of 28, with people's habits, whose own
-                        round shows the right answer and why, and the students who had a
-                        move: for each lab, or only NAME. If a round hangs, also with a
-                        student who sleeps, it says where
-  --labs DIR            plays your own labs in DIR, in the place of ours
+  --points              checks the usual settings of our labs, or only of NAME, like yours
   --list                lists all scenarios and labs
+
+For scenarios only:
   --faults 0,3          only these of the seed's faults
   --history FILE        saves what the clients of the first seed did,
                         for: ${commandLine('check')} FILE --model kv
@@ -91,6 +90,10 @@ export async function sim(args: string[]): Promise<number> {
     console.log(USAGE);
     return 0;
   }
+  const isLab = values.labs !== undefined || TEAM_LABS.some(({ name }) => name === values.scenario);
+  const unusable =
+    isLab && (['faults', 'history', 'recording'] as const).find((option) => values[option] !== undefined);
+  if (unusable) throw new UsageError(`--${unusable} is for scenarios, and not for labs.`);
   if (values.labs !== undefined) return playOwnLabs(values.labs, values);
   if (values.list) {
     console.log([...SCENARIO_NAMES, ...TEAM_LABS.map(({ name }) => name)].join('\n'));
@@ -101,9 +104,8 @@ export async function sim(args: string[]): Promise<number> {
     const labs = TEAM_LABS.filter(({ name }) => name === (values.scenario ?? name));
     if (labs.length === 0)
       throw new UsageError(`There are only these labs: ${TEAM_LABS.map(({ name }) => name).join(', ')}`);
-    const nameWidth = Math.max(...labs.map(({ name }) => name.length));
     // Some of our labs are known to be low, so that's no failure.
-    for (const { name } of labs) printSuccessRates((await labToSimulate(name))!, values, nameWidth);
+    for (const { name } of labs) checkClasses((await labToSimulate(name))!, {}, values, '--points');
     return 0;
   }
   const file = values['scenario-file'];
@@ -154,7 +156,6 @@ function recordingOfSeed({ run }: Simulation, nodes: number, seed: number, onlyF
 
 interface LabOptions {
   readonly scenario?: string;
-  readonly points: boolean;
   readonly list: boolean;
   readonly nodes?: string;
   readonly seed: string;
@@ -188,7 +189,8 @@ async function playOwnLabs(path: string, values: LabOptions): Promise<number> {
         return defined.create(host);
       };
       const lab = { ...defined, name, title, create };
-      if (values.points ? printSuccessRates(lab, values, 0).hasHung : checkLab(lab, values) !== 0) hasFailed = true;
+      if (!checkClasses(lab, lab.variants, values, `--labs ${/\s/.test(path) ? `"${path}"` : path}`)) hasFailed = true;
+      if (Object.values(lab.measures).some(({ theory }) => theory) && checkLab(lab, values) !== 0) hasFailed = true;
     } catch (error) {
       if (error instanceof UsageError) throw error;
       console.error(`${placeOf(error, script) ?? name}: The lab threw an error in a simulated round: ${String(error)}`);
@@ -237,33 +239,39 @@ function checkLab(lab: TeamLab, values: LabOptions): number {
 }
 
 /**
- * Prints, for each class size, how many simulated classes saw the lab make its point: their round showed the answer
- * that is marked as right, and explained it. A share below MIN_RIGHT_ANSWER_SHARE is marked LOW. For each step at
- * which rounds have hung, it describes the first of them.
+ * Prints, for the usual settings and these variants, how many simulated classes of each size saw the lab make its point,
+ * and each problem with the command that repeats it. Returns whether there was none.
  */
-function printSuccessRates(lab: TeamLab, values: LabOptions, nameWidth: number): { readonly hasHung: boolean } {
+function checkClasses(lab: TeamLab, variants: TeamLab['variants'], values: LabOptions, option: string): boolean {
   const classSizes =
     values.nodes === undefined ? CLASS_SIZES : [parseWholeNumber('nodes', values.nodes, MIN_LAB_NODES, MAX_NODES)];
   const firstSeed = parseWholeNumber('seed', values.seed, 0, Number.MAX_SAFE_INTEGER - MAX_SEEDS);
   const seeds = parseWholeNumber('seeds', values.seeds, 1, MAX_SEEDS);
-  let hasHung = false;
-  for (const nodes of classSizes) {
-    const { failedClasses, hangs, choiceShare, opinionShare } = playClasses(lab, { nodes, firstSeed, seeds });
-    const successCount = seeds - failedClasses.length;
-    const failureTexts = [...new Set(failedClasses.map(({ observed }) => observed))].map(
-      (text) => `; ${failedClasses.filter(({ observed }) => observed === text).length} saw ${text}`,
-    );
-    const opinions = opinionShare > 0 ? `, ${Math.round(100 * opinionShare)}% only a question` : '';
-    const moves = `; ${Math.round(100 * choiceShare)}% had a move${opinions}`;
-    const verdict = successCount < MIN_RIGHT_ANSWER_SHARE * seeds ? '  LOW' : '';
-    console.log(
-      `${lab.name.padEnd(nameWidth)}  ${successCount} of ${seeds} classes of ${nodes}${verdict}${moves}${failureTexts.join('')}`,
-    );
-    for (const step of new Set(hangs.map(({ step }) => step)))
-      console.log(describeHang(hangs.find((hang) => hang.step === step)!).replaceAll(/^/gm, '  '));
-    hasHung ||= hangs.length > 0;
+  const percent = (share: number) => `${Math.round(100 * share)}%`;
+  const seconds = (ms: number) => Math.round(ms / 1_000);
+  let problemCount = 0;
+  for (const [variant, changes] of Object.entries({ [DEFAULT_VARIANT]: {}, ...variants })) {
+    console.log(variant === DEFAULT_VARIANT ? `${lab.name}, with its usual settings` : `${lab.name}, ‘${variant}’`);
+    for (const nodes of classSizes) {
+      const result = playClasses(lab, { ...defaultSettings(lab), ...changes }, { nodes, firstSeed, seeds });
+      const { rightCount, durationsMs, choiceShare, opinionShare, problems } = result;
+      const sentences = [`${rightCount} of ${seeds} classes of ${nodes} saw the right answer.`];
+      if (durationsMs.length > 0)
+        sentences.push(
+          `A round took ${seconds(durationsMs[durationsMs.length >> 1]!)} s, and ${seconds(durationsMs.at(-1)!)} s at most.`,
+          `${percent(choiceShare)} of the students had a choice${opinionShare > 0 ? `, ${percent(opinionShare)} only a question` : ''}.`,
+        );
+      console.log(`  ${sentences.join(' ')}`);
+      for (const { text, seed, tellEvents } of problems) {
+        const command = `${commandLine('sim')} ${option} --scenario ${lab.name} --nodes ${nodes} --seed ${seed} --seeds 1`;
+        const details = seeds === 1 ? tellEvents() : [`To repeat it, and see its events: ${command}`];
+        console.log(`  FAILED: ${[text, ...details].join('\n  ')}`.replaceAll('\n', '\n  '));
+      }
+      problemCount += problems.length;
+    }
   }
-  return { hasHung };
+  console.log(`${lab.name} has ${problemCount === 0 ? 'passed' : 'failed'}.`);
+  return problemCount === 0;
 }
 
 /** Checks that each puzzle's own solution works, and is a shortest one. Returns the exit code. */

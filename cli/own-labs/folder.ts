@@ -118,6 +118,6 @@ export class LabFolder {
     }
     this.labs.set(name, verdict.lab);
     if (verdict.warning) console.error(verdict.warning);
-    console.error(`Your lab ‘${name}’ is ${former ? 'reloaded' : 'ready'}.\n`);
+    console.error(`Your lab ‘${name}’ is ${former ? 'reloaded' : 'loaded'}.\n`);
   }
 }

@@ -28,6 +28,8 @@ export interface ListedLab<Kind extends Lab = Lab> extends LabNames {
    * its name and its protocol, which students rewrite and hand in.
    */
   readonly variantOf?: string;
+  /** With `variantOf`: the chapter under which the handbook lists it. */
+  readonly chapter?: string;
 }
 
 interface Chapter {
@@ -362,6 +364,7 @@ const VARIANTS_WITH_PROTOCOLS: readonly Entry[] = [
     teaser: 'Can an answer come before its question?',
     module: () => import('./labs/what-came-first/lab.ts'),
     variantOf: 'who-knew-what',
+    chapter: 'Time',
   },
 ];
 

@@ -12,10 +12,13 @@ import { compare, type Row } from './section.ts';
  * hops set: the round trip from the best-placed voter to a quorum, as if it had noticed the fault at once.
  */
 
-/** Pairs of a size and a number of classes, such as `28:200`. Each class has each fault once. */
-const CLASSES = (process.env['ELECTION_CLASSES'] ?? '6:40,28:40,100:4')
+/** Pairs of a size and a number of classes. */
+const CLASSES = (process.env['ELECTION_CLASSES'] ?? '6:10,28:5,100:1')
   .split(',')
   .map((pair) => pair.split(':').map(Number));
+
+/** Each class has each fault this often. Every term deals the turns anew, so its elections don't depend on each other. */
+const ROUNDS = 8;
 
 const BARS_FOR_28 = { median: { under: 12 }, '19 of 20': { under: 20 } };
 
@@ -52,10 +55,12 @@ export async function run(tell: (line: string) => void): Promise<Row[]> {
       await live.look('leader');
       if (seed === 0)
         tell(`${size}: the election sends ${await bytesPerSecond(live)} bytes a second in a quiet class.`);
-      for (const fault of Object.keys(FAULTS)) samples.push(...(await measure(live, fault)));
+      for (let round = 0; round < ROUNDS; round++)
+        for (const fault of Object.keys(FAULTS)) samples.push(...(await measure(live, fault)));
       room.world.end();
     }
-    for (const [fault, ofFault] of Map.groupBy(samples, (sample) => sample.fault)) {
+    for (const fault of new Set(samples.map((sample) => sample.fault))) {
+      const ofFault = samples.filter((sample) => sample.fault === fault);
       const baseline = ofFault.map(({ floor }) => floor);
       for (const [name, share] of [
         ['median', 0.5],

@@ -119,6 +119,7 @@ export const SUBJECT_PIECES: readonly Piece[] = [
     'slow/simulation/attacked-labs.',
     'slow/simulation/board-labs.',
     'slow/simulation/class-labs.',
+    'slow/simulation/free-slides.',
     'long/simulation/ended-rounds.',
     'long/simulation/headlines.',
     'slow/simulation/single-faults.',

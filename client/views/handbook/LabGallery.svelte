@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CHAPTERS, variantLabsOf } from '#src/course/contents.ts';
+  import { CHAPTERS, LABS } from '#src/course/contents.ts';
   import type { LabPage } from '#src/course/handbook/page.ts';
   import { matchingTerms } from '#src/course/handbook/search.ts';
   import { OWN_CHAPTER } from '#src/course/own-labs.ts';
@@ -24,8 +24,7 @@
     ownFirst
       .map(({ title, labs }) => ({
         title,
-        labs: labs
-          .flatMap((lab) => [lab, ...variantLabsOf(lab.name)])
+        labs: [...labs, ...LABS.filter(({ chapter }) => chapter === title)]
           .map((lab) => {
             const page = pages?.get(lab.name);
             return { ...lab, page, found: page ? matchingTerms(page, query) : [] };

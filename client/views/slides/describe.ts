@@ -2,6 +2,7 @@ import type { Actor, Arrow, ChartPicture, Panel, Slide, Thing } from '#src/room/
 import { actorsIn, arrowsIn } from '#src/room/slides/view.ts';
 import { type Cast, nameIn, textOf, type Words, isQuote } from '#src/room/slides/words.ts';
 import { titleOf } from './layout/panels.ts';
+import { leftOutText } from './layout/time.ts';
 
 const MAX_BARS_READ = 30;
 
@@ -55,14 +56,21 @@ export function describePanel(panel: Panel, cast: Cast): string {
       case 'time':
         return [
           ...picture.lanes.flatMap(({ actor, spans, events = [] }) =>
-            [...spans, ...events].map((each) => `${name(actor.id)}: ${thing(each.thing)}`),
+            [...spans.filter((span) => span.thing.text ?? span.thing.sign), ...events].map(
+              (each) => `${name(actor.id)}: ${thing(each.thing)}`,
+            ),
           ),
+          picture.leftOutCount !== undefined && leftOutText(picture.leftOutCount),
           picture.cut && `A line through all lanes: ${text(picture.cut.label)}`,
         ];
       case 'ring':
         return [
           `A ring with ${picture.keys.length} keys`,
-          ...picture.places.map(({ label }) => label && `${text(label.name)} has ${label.keyCount}`),
+          ...picture.places.map(
+            ({ label }) =>
+              label && `${text(label.name)}${label.keyCount === undefined ? '' : ` has ${label.keyCount}`}`,
+          ),
+          picture.arrows && `Arrows across it: ${picture.arrows.length}`,
         ];
       case 'chart':
         return aboutChart(picture);

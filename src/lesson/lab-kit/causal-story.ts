@@ -1,21 +1,21 @@
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
-import type { Thing, TimedArrow, TimePicture } from '../../room/slides/slide.ts';
-import { textWidthPx } from '../../room/slides/text-width.ts';
-import { textOf, type Words } from '../../room/slides/words.ts';
+import type { Thing } from '../../room/slides/slide.ts';
+import type { Words } from '../../room/slides/words.ts';
 import { lookOfReport, thingOf } from './default-look.ts';
 import type { GroupHistory, Message } from './history.ts';
+import { ANSWER_SUFFIX } from './label.ts';
 import { type CompleteLook, wordsOf } from './look.ts';
 import type { AnyLabTypes } from './protocol.ts';
 import { CRASHED } from './report.ts';
-import { ANSWER_SUFFIX } from './label.ts';
 
 /**
- * The smallest story that explains what some nodes, the witnesses, have reported. It begins with their last reports, and
- * follows causes backwards for as long as a slide has room. It's drawn in the order of events, without the seconds that
- * students took.
+ * Chooses the reports and messages that explain what some nodes, the witnesses, have reported. It follows causes backwards
+ * for as long as a slide has room. `story-picture.ts` draws them.
+ *
+ * Invariant: whatever happened before a moment of the story, and has a look, is either in the story or in `leftOut`.
  */
 
-type Sent = Message<AnyLabTypes>;
+export type Sent = Message<AnyLabTypes>;
 
 type History = Omit<GroupHistory<AnyLabTypes>, 'nameOf'>;
 
@@ -28,11 +28,13 @@ export interface Moment {
   /** What its node did. Null for a moment that only shows what the node has. */
   readonly did: Words | null;
   readonly cause: Sent | null;
+  /** Only a report that lasts has this. It's Infinity if that hasn't ended within the story. */
+  readonly until?: Milliseconds;
 }
 
-type Part = Moment | Sent;
+export type Part = Moment | Sent;
 
-const isMoment = (part: Part): part is Moment => 'field' in part;
+export const isMoment = (part: Part): part is Moment => 'field' in part;
 
 /** What a group has done, up to where its story ends. */
 export interface PlayedGroup extends History {
@@ -43,44 +45,52 @@ export interface PlayedGroup extends History {
   readonly roles: ReadonlyMap<NodeId, Thing>;
 }
 
-export interface CausalStory {
-  /** In the order in which they're drawn. */
-  readonly moments: readonly Moment[];
-  /** As far as this moment, with what its node sent because of it. Without a moment, all of it. */
-  readonly pictureUpTo: (moment?: Moment) => TimePicture;
+/** What a story has to explain: the witnesses' last reports, and above all those of these fields. */
+export interface Topic {
+  readonly witnesses: readonly NodeId[];
+  readonly fields: ReadonlySet<string>;
 }
 
-/** What a time diagram has room for if a phone is to show it legibly. A projector stretches it, and has room for roles beside it. */
-const ROOM = { widthPx: 750, lanes: 4, parts: 20, fontPx: 25 };
-/** A shorter story isn't stretched any further than from this width. */
-const MIN_WIDTH_PX = 520;
-const GAP_PX = 6;
-const SIGN_PX = 36;
+export interface CausalStory {
+  readonly parts: readonly Part[];
+  readonly leftOut: readonly Part[];
+  /** Whether it has the messages that led straight to the witnesses' reports. */
+  readonly hasDirectCauses: boolean;
+}
+
 const MAX_EVENTS_PER_NODE = 100;
-/** Through this many messages that aren't drawn, a cause still decides the order of events. */
-const MAX_HIDDEN_CAUSES = 10;
-/** Only a page knows the names, so this one stands for them. */
-const LONG_NAME = 'Hedgehog';
+
+/** No slide has room for more. */
+const MAX_PARTS = 40;
 
 export function momentsOf({ look, ids, reports, messages }: PlayedGroup): Moment[] {
-  return reports.flatMap(({ id, at: reportedAt, reported, fields, cause = null }) =>
+  return reports.flatMap(({ id, at: reportedAt, reported, fields, cause = null }, index) =>
     fields.flatMap((field) => {
       const shown = lookOfReport(look.reports, { id, group: ids, reported }, field);
       if (shown === null) return [];
       // Messages wait for the disk, so a node's last ones can leave after it has reported its crash.
       const sentAts = field === CRASHED ? messages.flatMap(({ from, sentAt }) => (from === id ? sentAt : [])) : [];
       const did = shown.did === undefined ? null : wordsOf(shown.did);
-      return { id, at: Math.max(reportedAt, ...sentAts), field, thing: thingOf(shown), did, cause };
+      const moment = { id, at: Math.max(reportedAt, ...sentAts), field, thing: thingOf(shown), did, cause };
+      if (shown.until === undefined) return moment;
+      const endingFields = [shown.until, CRASHED];
+      const end = reports.find(
+        (later, i) => i > index && later.id === id && endingFields.some((each) => later.fields.includes(each)),
+      );
+      return { ...moment, until: end?.at ?? Infinity };
     }),
   );
 }
 
-export function causalStory(played: PlayedGroup, witnesses: readonly NodeId[]): CausalStory {
+/** Null for a message that the lab doesn't draw. */
+export const carriedBy = ({ look, settings }: PlayedGroup, message: Sent): Thing | null =>
+  message.from === message.to ? null : look.carriedBy(message, settings);
+
+export function causalStory(played: PlayedGroup, topic: Topic, fits: (parts: readonly Part[]) => boolean): CausalStory {
+  const { witnesses, fields } = topic;
   const moments = momentsOf(played);
-  const messages = latestOfEachNode(withoutRetries(played.messages, played.reports), ({ from }) => from);
-  const carriedBy = (message: Sent) =>
-    message.from === message.to ? null : played.look.carriedBy(message, played.settings);
-  const isDrawn = (part: Part) => isMoment(part) || carriedBy(part) !== null;
+  const messages = latestOfEachNode(withoutRetries(played), ({ from }) => from);
+  const isDrawn = (part: Part) => isMoment(part) || carriedBy(played, part) !== null;
   /** A node's latest moment of each field by that time, the latest first. */
   const stateOf = (id: NodeId, time = Infinity) =>
     moments
@@ -93,15 +103,21 @@ export function causalStory(played: PlayedGroup, witnesses: readonly NodeId[]): 
     if (isMoment(part)) return [part, ...(part.cause && part.field !== CRASHED ? togetherWith(part.cause) : [])];
     if (isReply(part)) return [part, ...(part.cause ? [part.cause] : [])];
     const broadcast = messages.filter(
-      ({ from, to, type, cause }) => from === part.from && to !== part.to && type === part.type && cause === part.cause,
+      ({ from, to, type, cause, sentAt }) =>
+        from === part.from &&
+        to !== part.to &&
+        type === part.type &&
+        cause === part.cause &&
+        !moments.some(
+          ({ id, at }) => id === from && Math.min(sentAt, part.sentAt) < at && at <= Math.max(sentAt, part.sentAt),
+        ),
     );
     return [part, ...broadcast];
   }
 
-  /** What a reader asks about a message: what its sender did and had, why it was sent, and who else sent one like it. */
-  function reasonsFor(message: Sent): Part[] {
-    const { from, to, type, cause, sentAt } = message;
-    const known = stateOf(from, sentAt).filter((moment) => moment.field !== CRASHED);
+  /** The last message of the same type that each other node had got to the same receiver, such as the other votes. */
+  function alikeOf(message: Sent): Sent[] {
+    const { from, to, type, cause } = message;
     const alike = messages.filter(
       (other) =>
         other.to === to &&
@@ -110,55 +126,86 @@ export function causalStory(played: PlayedGroup, witnesses: readonly NodeId[]): 
         (other.arrivesAt ?? Infinity) <= (message.arrivesAt ?? 0) &&
         (!isReply(message) || other.cause?.cause === cause?.cause),
     );
+    return [...new Map(alike.map((other) => [other.from, other])).values()];
+  }
+
+  /** What a reader asks about a message: what its sender did and had, why it was sent, and who else sent one like it. */
+  function reasonsFor(message: Sent): Part[] {
+    const { from, cause, sentAt } = message;
+    const known = stateOf(from, sentAt).filter((moment) => moment.field !== CRASHED);
     return [
       ...known.filter((moment) => moment.did === null || moment.cause === cause),
       ...(cause && !isReply(message) ? [cause] : []),
-      ...new Map(alike.map((other) => [other.from, other])).values(),
+      ...alikeOf(message),
     ];
   }
 
-  /** A node may keep a message until its student presses a button. No cause says so, and the last one that came is a guess. */
-  function likelyCauseOf(part: Part): Sent[] {
-    const isExplained = part.cause && togetherWith(part.cause).some(isDrawn);
-    if (isExplained || (isMoment(part) ? part.field === CRASHED : isReply(part))) return [];
-    const [id, at] = isMoment(part) ? [part.id, part.at] : [part.from, part.sentAt];
-    const arrived = messages.filter(({ to, arrivesAt }) => to === id && (arrivesAt ?? Infinity) <= at);
-    return arrived
-      .filter(isDrawn)
-      .sort((a, b) => a.arrivesAt! - b.arrivesAt!)
-      .slice(-1);
-  }
-
   const indexes = new Map<Part, number>([...moments, ...messages].map((part, index) => [part, index]));
-  const inOrder = (a: Part, b: Part) => (indexes.get(a) ?? 0) - (indexes.get(b) ?? 0);
-  const layOutParts = (parts: Iterable<Part>) =>
-    layOut(played, witnesses, [...new Set(parts)].filter(isDrawn).sort(inOrder), carriedBy);
+  const drawnInOrder = (parts: Iterable<Part>) =>
+    [...new Set(parts)].filter(isDrawn).sort((a, b) => (indexes.get(a) ?? 0) - (indexes.get(b) ?? 0));
   const kept = new Set<Part>();
+  const followed = new Set<Part>();
   /** Adds each of these that fits, and then its reasons, the nearest first. */
   function follow(beginnings: readonly Part[]): void {
     // A set's loop also visits what is added to it meanwhile.
     const queue = new Set(beginnings);
     for (const part of queue) {
-      const added = togetherWith(part).filter((each) => !kept.has(each));
-      if (added.length === 0 || !layOutParts([...kept, ...added]).fits) continue;
+      const added = togetherWith(part).filter((each) => !followed.has(each));
+      if (added.length === 0 || !fits(drawnInOrder([...kept, ...added]))) continue;
       for (const each of added) {
         kept.add(each);
+        followed.add(each);
         // A lab leaves out the messages that explain nothing.
-        if (!isDrawn(each)) continue;
-        for (const reason of [...(isMoment(each) ? [] : reasonsFor(each)), ...likelyCauseOf(each)]) queue.add(reason);
+        if (!isMoment(each) && isDrawn(each)) for (const reason of reasonsFor(each)) queue.add(reason);
       }
     }
   }
+  const pastOfKept = () => causalPast([...kept].filter(isMoment), moments, messages).filter(isDrawn);
+
+  // What has lasted says more than the report that ended it.
+  const named = witnesses.flatMap((id) => {
+    const onTopic = stateOf(id).filter(({ field }) => fields.has(field));
+    return onTopic.find(({ until }) => until !== undefined) ?? onTopic[0] ?? stateOf(id).slice(0, 1);
+  });
+  const directCauses = named.flatMap(({ cause }) => (cause && isDrawn(cause) ? [cause, ...alikeOf(cause)] : []));
+  // These are drawn even if none of their causes has room.
+  for (const moment of named) kept.add(moment);
   follow([
-    ...witnesses.flatMap((id) => stateOf(id).slice(0, 1)),
+    ...named,
+    ...directCauses,
     ...moments.filter(({ field }) => field === CRASHED),
     // What a witness reported along with its last moment adds little, so that comes at the end.
     ...witnesses.flatMap((id) => stateOf(id).filter(({ cause }, _index, [last]) => !cause || cause !== last!.cause)),
   ]);
+  // A part of the further past would only fill the slide. All of it leaves no gap.
+  const past = pastOfKept();
+  if (past.length <= MAX_PARTS && fits(drawnInOrder([...kept, ...past]))) for (const part of past) kept.add(part);
   follow(messages.filter(({ to, arrivesAt }) => witnesses.includes(to) && arrivesAt === null));
   // What the story's messages did to those who got them.
   follow(moments.filter(({ cause }) => cause !== null && kept.has(cause) && isDrawn(cause)));
-  return layOutParts(kept);
+  return {
+    parts: drawnInOrder(kept),
+    leftOut: pastOfKept().filter((part) => !kept.has(part)),
+    hasDirectCauses: directCauses.every((cause) => kept.has(cause)),
+  };
+}
+
+/** All that happened before these moments, in Lamport's sense: on their own nodes, or through messages. */
+function causalPast(last: readonly Moment[], moments: readonly Moment[], messages: readonly Sent[]): Part[] {
+  const knownUntil = new Map<NodeId, Milliseconds>();
+  const isKnown = (id: NodeId, time: Milliseconds) => time <= (knownUntil.get(id) ?? -Infinity);
+  const know = (id: NodeId, time: Milliseconds) => void (isKnown(id, time) || knownUntil.set(id, time));
+  // Clocks differ, so a report can seem earlier than the message that led to it.
+  for (const { id, at, cause } of last) know(id, Math.max(at, cause?.arrivesAt ?? at));
+  const arrived = messages.filter(({ arrivesAt }) => arrivesAt !== null).sort((a, b) => b.arrivesAt! - a.arrivesAt!);
+  const past: Part[] = [];
+  // A message leaves before it arrives, so one pass from the latest arrival is enough.
+  for (const message of arrived) {
+    if (!isKnown(message.to, message.arrivesAt!)) continue;
+    past.push(message);
+    know(message.from, message.sentAt);
+  }
+  return [...past, ...moments.filter(({ id, at }) => isKnown(id, at))];
 }
 
 const isReply = ({ type }: Sent): boolean => type.endsWith(ANSWER_SUFFIX);
@@ -173,8 +220,11 @@ export function latestOfEachNode<Entry>(entries: readonly Entry[], idOf: (entry:
     .toReversed();
 }
 
-/** Of a message and its retries, the one that had an effect, or else the first that arrived, or else the first. */
-function withoutRetries(messages: readonly Sent[], reports: History['reports']): Sent[] {
+/**
+ * Of a message and its retries, the one that had an effect, or else the first that arrived, or else the first. One that
+ * has led to a report always stays.
+ */
+function withoutRetries({ messages, reports }: History): Sent[] {
   const causes = new Set([...messages, ...reports].map(({ cause }) => cause));
   const rankOf = (message: Sent) => (causes.has(message) ? 2 : message.arrivesAt === null ? 0 : 1);
   const indexes = new Map(messages.map((message, index) => [message, index]));
@@ -184,138 +234,6 @@ function withoutRetries(messages: readonly Sent[], reports: History['reports']):
     const key = JSON.stringify([from, to, type, body, cause && indexes.get(cause)]);
     if (!best.has(key) || rankOf(message) > rankOf(best.get(key)!)) best.set(key, message);
   }
-  return [...best.values()].sort((a, b) => a.sentAt - b.sentAt);
-}
-
-/** A message, its cause, and so on. */
-function chainOf(message: Sent | null | undefined): Sent[] {
-  const chain: Sent[] = [];
-  for (let next = message; next && chain.length <= MAX_HIDDEN_CAUSES; next = next.cause) chain.push(next);
-  return chain;
-}
-
-type Event = { readonly moment: Moment } | { readonly leaves: Sent } | { readonly arrives: Sent };
-
-/** By time, but never before a cause: clocks differ, so a report can seem earlier than the message that led to it. */
-function eventsInOrder(parts: readonly Part[]): Event[] {
-  const [moments, messages] = [parts.filter(isMoment), parts.filter((part): part is Sent => !isMoment(part))];
-  // Nodes begin a round at slightly different times, which is no part of any story.
-  const isInitial = (moment: Moment) =>
-    !moment.cause && !moment.did && moments.find(({ id }) => id === moment.id) === moment;
-  // In one step, a node is drawn as reporting first, then sending, and crashing last.
-  const byTime = [
-    ...messages.flatMap((arrives) => (arrives.arrivesAt === null ? [] : { at: arrives.arrivesAt, rank: 0, arrives })),
-    ...moments.map((moment) => ({
-      at: isInitial(moment) ? -Infinity : moment.at,
-      rank: moment.field === CRASHED ? 3 : 1,
-      moment,
-    })),
-    ...messages.map((leaves) => ({ at: leaves.sentAt, rank: 2, leaves })),
-  ].sort((a, b) => (a.at === b.at ? a.rank - b.rank : a.at - b.at));
-  const visited = new Set<Event>();
-  const ordered: Event[] = [];
-  const arrivalOf = (cause: Sent | null | undefined): Event | undefined =>
-    chainOf(cause)
-      .map((message) => byTime.find((event) => 'arrives' in event && event.arrives === message))
-      .find((event) => event !== undefined);
-  const add = (event: Event | undefined): void => {
-    if (event === undefined || visited.has(event)) return;
-    visited.add(event);
-    if ('arrives' in event) add(byTime.find((other) => 'leaves' in other && other.leaves === event.arrives));
-    else add(arrivalOf(('moment' in event ? event.moment : event.leaves).cause));
-    ordered.push(event);
-  };
-  byTime.forEach(add);
-  return ordered;
-}
-
-const widthOf = ({ text = [], sign }: Thing) =>
-  textWidthPx(
-    textOf(text, () => LONG_NAME),
-    ROOM.fontPx,
-  ) + (sign ? SIGN_PX : 0);
-
-/** Gives each event the leftmost place that keeps their order, and leaves room for its words. */
-function layOut(
-  { ids: group, roles }: PlayedGroup,
-  witnesses: readonly NodeId[],
-  parts: readonly Part[],
-  carriedBy: (message: Sent) => Thing | null,
-): CausalStory & { readonly fits: boolean } {
-  const involved = [...witnesses, ...parts.flatMap((part) => (isMoment(part) ? part.id : [part.from, part.to]))];
-  const lanes = group.filter((id) => group.length <= ROOM.lanes || involved.includes(id));
-  const spans = new Map<Moment, { thing: Thing; from: number; to: number }>();
-  const arrows = new Map<Sent, TimedArrow>();
-  const freeFrom = new Map<NodeId, number>();
-  const rolesPx = Math.max(0, ...[...roles.values()].map((role) => widthOf(role) + 2 * GAP_PX));
-  let x = rolesPx;
-  /** A message that isn't drawn still puts what it has caused after all that its sender had done. */
-  function advanceTo(id: NodeId, cause: Sent | null | undefined): number {
-    x = Math.max(x, freeFrom.get(id) ?? 0);
-    for (const message of chainOf(cause)) {
-      if (arrows.has(message)) break;
-      x = Math.max(x, freeFrom.get(message.from) ?? 0);
-    }
-    return x;
-  }
-  for (const event of eventsInOrder(parts)) {
-    if ('moment' in event) {
-      const { id, thing, cause } = event.moment;
-      const from = advanceTo(id, cause);
-      spans.set(event.moment, { thing, from, to: from + widthOf(thing) });
-      freeFrom.set(id, from + widthOf(thing) + GAP_PX / 2);
-    } else if ('leaves' in event) {
-      const { from, to, arrivesAt, cause } = event.leaves;
-      const carries = carriedBy(event.leaves)!;
-      const at = advanceTo(from, cause);
-      // Between neighbouring lanes, an arrow has to be flat, or its words would cover it. A lost one ends half-way.
-      const isShort = Math.abs(lanes.indexOf(from) - lanes.indexOf(to)) === 1;
-      const runPx = (widthOf(carries) + 3 * GAP_PX) * (isShort ? 0.9 : 0.5) * (arrivesAt === null ? 2 : 1);
-      arrows.set(event.leaves, {
-        from,
-        to,
-        carries,
-        at,
-        arrivesAt: at + runPx,
-        ...(arrivesAt === null && { fate: 'lost' }),
-      });
-      freeFrom.set(from, at + 4 * GAP_PX);
-    } else {
-      const arrow = arrows.get(event.arrives)!;
-      // It may end in a span, which is where its node was at that time.
-      x = arrow.arrivesAt = Math.max(x, arrow.arrivesAt);
-    }
-  }
-  const ends = [...spans.values()].map(({ to }) => to).concat([...arrows.values()].map(({ arrivesAt }) => arrivesAt));
-  const widthPx = Math.max(MIN_WIDTH_PX, ...ends);
-  const moments = [...spans.keys()];
-
-  function pictureUpTo(last?: Moment): TimePicture {
-    const soFar = last ? moments.slice(0, moments.indexOf(last) + 1) : moments;
-    // A step goes on until its node does something else.
-    const next = moments.find((moment) => moment.id === last?.id && moment.did && !soFar.includes(moment));
-    const isSent = ({ from, cause }: Sent, { at }: TimedArrow) =>
-      !last ||
-      at < spans.get(last)!.from ||
-      (from === last.id && (cause ?? null) === last.cause && (!next || at < spans.get(next)!.from));
-    const sent = [...arrows].filter(([message, arrow]) => isSent(message, arrow));
-    // A moment without a sentence comes with the message that caused it.
-    const isShown = (moment: Moment) =>
-      soFar.includes(moment) || (moment.did === null && sent.some(([message]) => message === moment.cause));
-    return {
-      kind: 'time',
-      until: widthPx,
-      lanes: lanes.map((id) => ({
-        actor: { id },
-        spans: [
-          ...(roles.has(id) ? [{ thing: roles.get(id)!, from: 0, to: rolesPx - 2 * GAP_PX }] : []),
-          ...[...spans].flatMap(([moment, span]) => (moment.id === id && isShown(moment) ? span : [])),
-        ],
-      })),
-      arrows: sent.map(([, arrow]) => arrow),
-    };
-  }
-
-  const fits = widthPx - rolesPx <= ROOM.widthPx && lanes.length <= ROOM.lanes && parts.length <= ROOM.parts;
-  return { moments, pictureUpTo, fits };
+  const effective = reports.flatMap(({ cause }) => cause ?? []);
+  return [...new Set([...best.values(), ...effective])].sort((a, b) => a.sentAt - b.sentAt);
 }

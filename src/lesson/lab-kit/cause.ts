@@ -10,3 +10,7 @@ export const CAUSE = 'caused by';
 export type Cause = string | null;
 
 export const causeOf = (sender: NodeId, number: number): Cause => `${sender} ${number}`;
+
+/** The kinds of the annotations by which a receiver says that a link holds a message, and that it has let it go. */
+export const HELD_KIND = 'held';
+export const RELEASED_KIND = 'released';

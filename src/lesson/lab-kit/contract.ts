@@ -1,5 +1,5 @@
-import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
+import type { LabLinkRule } from '../../room/activity/activity.ts';
 import type { Slide } from '../../room/slides/slide.ts';
 import type { Choices } from './choice.ts';
 import type { Look } from './look.ts';
@@ -42,10 +42,15 @@ export interface LabDefinition<T extends LabTypes> extends LabProtocol<T> {
   /** All groups go through these together. The round ends with the last. */
   readonly steps: BySettings<T, readonly ScriptStep<T>[]>;
   /**
-   * Faults on a group's links. They're worked out again whenever a node reports something.
+   * Faults on a group's links. They're worked out again whenever a node reports something. A link with `hold: true`
+   * keeps its messages until the rule is gone, and then delivers them in order. That stages a race without any loss.
    * @param classIds the players of all groups
    */
-  readonly links?: (group: PlayerGroup<T>, settings: T['settings'], classIds: readonly NodeId[]) => readonly LinkRule[];
+  readonly links?: (
+    group: PlayerGroup<T>,
+    settings: T['settings'],
+    classIds: readonly NodeId[],
+  ) => readonly LabLinkRule[];
   /** What the protocol needs of its node besides messages, such as the shared board. */
   readonly uses?: UsedServices<T>;
   /** How nodes and messages look: on phones, on the projector, on slides and in time diagrams. */

@@ -2,6 +2,7 @@ import type { NodeId } from '../../node/vocabulary.ts';
 import type { Actor, StagePicture, Thing } from '../../room/slides/slide.ts';
 import { say, textOf, type Words } from '../../room/slides/words.ts';
 import type { LabDefinition } from './contract.ts';
+import { fixedSizesOf } from './group-size.ts';
 import type { SeenMessage } from './history.ts';
 import { ANSWER_SUFFIX, messageFieldsOf, pillOf } from './label.ts';
 import {
@@ -16,6 +17,7 @@ import {
 import type { PlayerView } from './players.ts';
 import type { AnyLabTypes } from './protocol.ts';
 import { CRASHED } from './report.ts';
+import { atMost } from './telling.ts';
 
 /**
  * The pictures of a lab, from how its reports and its messages look.
@@ -28,8 +30,10 @@ type ReportLooks = CompleteLook<AnyLabTypes>['reports'];
 
 const ANY_NODE: Role = { title: 'A node', text: '' };
 const CRASH: ReportLook = { text: 'crashes', tone: 'bad', did: 'crashed' };
-/** The question's picture has this many nodes if the class decides the size of a group, and never more than `max`. */
-const NODES_IN_SET_UP = { usual: 4, max: 6 };
+/** The question's picture has this many nodes if the class decides the size of a group. */
+const USUAL_SIZE = 4;
+/** More don't fit beside each other, with their captions. */
+const MAX_ROW_LENGTH = 4;
 /** More don't fit below a face. */
 const MAX_HELD_THINGS = 2;
 
@@ -46,12 +50,23 @@ export function lookOfReport(looks: ReportLooks, self: ReportingPlayer<AnyLabTyp
 const looksOfReports = (looks: ReportLooks, self: ReportingPlayer<AnyLabTypes>): ReportLook[] =>
   [...Object.keys(looks), CRASHED].flatMap((field) => lookOfReport(looks, self, field) ?? []);
 
-/** A node with all that it has reported, for its own phone and for slides. */
-export function revealedActor(looks: ReportLooks, self: ReportingPlayer<AnyLabTypes>): Actor {
-  const shown = looksOfReports(looks, self);
-  if (shown.includes(CRASH)) return { id: self.id, state: 'crashed' };
-  return { id: self.id, holds: shown.slice(-MAX_HELD_THINGS).map(thingOf) };
-}
+/** The same without what has lasted, and is over. */
+const presentLooksOf = (
+  looks: ReportLooks,
+  self: ReportingPlayer<AnyLabTypes> & Pick<PlayerView<AnyLabTypes>, 'reportedAt'>,
+): ReportLook[] =>
+  [...Object.keys(looks), CRASHED].flatMap((field) => {
+    const shown = lookOfReport(looks, self, field);
+    const endedAt = shown?.until === undefined ? undefined : self.reportedAt[shown.until];
+    return shown === null || (endedAt ?? -Infinity) > (self.reportedAt[field] ?? Infinity) ? [] : shown;
+  });
+
+/** A node with all that it has reported, once the round is over. */
+export const revealedActor = (looks: ReportLooks, self: ReportingPlayer<AnyLabTypes>): Actor =>
+  actorWith(self.id, looksOfReports(looks, self));
+
+const actorWith = (id: NodeId, shown: readonly ReportLook[]): Actor =>
+  shown.includes(CRASH) ? { id, state: 'crashed' } : { id, holds: shown.slice(-MAX_HELD_THINGS).map(thingOf) };
 
 /** What a node has done, as sentences for its own student. */
 export const ownLinesOf = (looks: ReportLooks, self: ReportingPlayer<AnyLabTypes>): Words =>
@@ -59,6 +74,13 @@ export const ownLinesOf = (looks: ReportLooks, self: ReportingPlayer<AnyLabTypes
     (lines, { did }) => (did ? say`${lines}${lines.length > 0 ? [' '] : []}You ${wordsOf(did)}.` : lines),
     [],
   );
+
+/** The special nodes above the others. A larger group fills two rows, and the last place counts those beyond eight. */
+export function inRows(actors: readonly Actor[], topRowCount: number): Actor[][] {
+  const shown = atMost(2 * MAX_ROW_LENGTH, actors);
+  const topCount = shown.length - topRowCount > MAX_ROW_LENGTH ? Math.floor(shown.length / 2) : topRowCount;
+  return [shown.slice(0, topCount), shown.slice(topCount)].filter((row) => row.length > 0);
+}
 
 export function completeLook(definition: LabDefinition<AnyLabTypes>, specialRoles: number): CompleteLook<AnyLabTypes> {
   const look: Look<AnyLabTypes> = definition.look ?? {};
@@ -68,23 +90,21 @@ export function completeLook(definition: LabDefinition<AnyLabTypes>, specialRole
   const listedRoleAt = (index: number) =>
     typeof roles === 'function' ? ANY_NODE : roles[Math.min(index, roles.length - 1)]!;
 
-  function setUp(): StagePicture {
-    const size = definition.group?.size;
-    const length = typeof size === 'number' ? Math.min(size, NODES_IN_SET_UP.max) : NODES_IN_SET_UP.usual;
+  function setUp(settings: object): StagePicture {
+    const [length = USUAL_SIZE] = fixedSizesOf({ group: definition.group ?? {} }, settings);
     const actors = Array.from({ length }, (_, i): Actor => ({
       id: `${i}`,
       sign: 'person',
       role: [listedRoleAt(i).title],
     }));
-    const rows = [actors.slice(0, topRowCount), actors.slice(topRowCount)];
-    return { kind: 'stage', rows: rows.filter((row) => row.length > 0), arrows: [] };
+    return { kind: 'stage', rows: inRows(actors, topRowCount), arrows: [] };
   }
 
   const hasOwnRole = ({ indexInGroup, group }: Pick<PlayerView<AnyLabTypes>, 'indexInGroup' | 'group'>) =>
     typeof roles !== 'function' && (indexInGroup < specialRoles || group.length <= roles.length);
 
   function publicActor(player: Omit<PlayerView<AnyLabTypes>, 'secret'>): Actor {
-    const holds = looksOfReports(reports, player).flatMap((shown) => (shown.isPublic ? thingOf(shown) : []));
+    const holds = presentLooksOf(reports, player).flatMap((shown) => (shown.isPublic ? thingOf(shown) : []));
     const role = hasOwnRole(player) ? [listedRoleAt(player.indexInGroup).title] : undefined;
     return { id: player.id, role, holds: holds.slice(-MAX_HELD_THINGS) };
   }
@@ -101,7 +121,7 @@ export function completeLook(definition: LabDefinition<AnyLabTypes>, specialRole
   return {
     setUp,
     // A lab that draws its own actors or messages also decides what of them is public.
-    ...(look.actorOf === undefined && { secretsOf: (self) => revealedActor(reports, self) }),
+    ...(look.actorOf === undefined && { secretsOf: (self) => actorWith(self.id, presentLooksOf(reports, self)) }),
     ...(look.carriedBy === undefined && { inPublic: (message) => carriedBy(message) && { sign: 'letter' } }),
     actorOf: publicActor,
     carriedBy,

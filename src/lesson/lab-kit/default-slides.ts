@@ -1,25 +1,17 @@
-import * as v from 'valibot';
-import type { Json, NodeId } from '../../node/vocabulary.ts';
-import type { Panel, Slide, TallyPicture, Thing } from '../../room/slides/slide.ts';
+import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { Panel, Slide, TallyPicture, Thing, TimePicture } from '../../room/slides/slide.ts';
 import { say, textOf, type Words, who } from '../../room/slides/words.ts';
-import type { ChoiceAction } from './action.ts';
-import {
-  type CausalStory,
-  causalStory,
-  type Moment,
-  momentsOf,
-  type PlayedGroup,
-  latestOfEachNode,
-} from './causal-story.ts';
-import { ownLinesOf, revealedActor } from './default-look.ts';
+import { latestOfEachNode, type Moment, momentsOf, type PlayedGroup, type Topic } from './causal-story.ts';
+import { inRows, ownLinesOf, revealedActor } from './default-look.ts';
+import type { Facts, Imagine, Telling } from './facts.ts';
 import type { Report, Seen } from './history.ts';
 import type { DefinedLab } from './kinds.ts';
 import type { PlayerGroup } from './players.ts';
-import { holdsIn, type Property } from './property.ts';
+import { fieldsReadBy, holdsIn, type Property } from './property.ts';
 import type { AnyLabTypes } from './protocol.ts';
 import { answerTextOf, defaultSettings, rightAnswersOf } from './question.ts';
-import { atMost, ideaSlide, yourRound } from './telling.ts';
-import type { Facts, Imagine, Telling } from './facts.ts';
+import { type StoryPictures, storyPictures } from './story-picture.ts';
+import { ideaSlide, yourRound } from './telling.ts';
 
 /**
  * The slides of a lab that has none of its own: one group's story in a few steps, how the others ended, the same students
@@ -42,6 +34,8 @@ interface Example {
   readonly played: PlayedGroup;
   /** With what its nodes had reported by then. */
   readonly group: Group;
+  /** The fields that the property looks at. */
+  readonly fields: ReadonlySet<string>;
   /** How the property broke. Null if it held. */
   readonly breach: Words | null;
   readonly heldBecause: string | undefined;
@@ -50,9 +44,8 @@ interface Example {
 }
 
 /** A story takes this many slides before its conclusion, each with two lines at most. */
-const MAX_STEPS = 3;
+const STEP_COUNT = { usual: 3, max: 5 };
 const MAX_SENTENCE_LENGTH = 100;
-const MAX_STAGE_PLACES = 4;
 
 export function defaultSlides(lab: Lab): Telling<AnyLabTypes, RoundFacts> {
   return {
@@ -95,9 +88,17 @@ function tell(lab: Lab, facts: RoundFacts, imagine: Imagine<AnyLabTypes>): Slide
   const real = exampleIn(lab, seen, property);
   const other = property && hasMadeItsPoint ? contrastTo(lab, seen, real, property, imagine) : null;
   const example = other ? endingLike(real, other) : real;
-  const contrast = other && { ...endingLike(other, real), title: other.title };
+  const contrast = other && { ...other, ...endingLike(other, real) };
   const witnesses = witnessesIn(example.breach ?? contrast?.breach ?? []);
-  const storyOf = ({ played }: Example) => causalStory(played, witnesses.length > 0 ? witnesses : lastToReport(played));
+  const fields = new Set([...example.fields, ...(contrast?.fields ?? [])]);
+  const storyOf = ({ played, breach }: Example) => {
+    // Liveness has only held if everybody got there.
+    const isAboutAll = witnesses.length === 0 || (!breach && property?.kind === 'eventually');
+    return storyPictures(played, {
+      witnesses: [...new Set([...witnesses, ...(isAboutAll ? lastToReport(played, fields) : [])])],
+      fields,
+    });
+  };
   const story = storyOf(example);
 
   const isMixed = new Set(seen.groups.map((group) => property && holdsIn(property, group))).size > 1;
@@ -115,15 +116,27 @@ function tell(lab: Lab, facts: RoundFacts, imagine: Imagine<AnyLabTypes>): Slide
   const slides: Slide[] = [
     ...stepsOf(story, (id) => introductionOf(lab, seen, example, id)).map(({ says, last }) => ({
       says,
-      panels: [{ picture: story.pictureUpTo(last), ...rule }],
+      panels: [{ picture: story.upTo(last), ...rule }],
     })),
-    conclusionOf(example, story.pictureUpTo()),
+    conclusionOf(example, story.upTo()),
   ];
   if (property && isMixed) slides.push({ says: [summary], panels: [{ picture: tallyOf(property, seen.groups) }] });
   if (!hasMadeItsPoint) return slides;
 
-  if (contrast)
-    slides.push(conclusionOf(contrast, storyOf(contrast).pictureUpTo(), { title: [contrast.title], isImagined: true }));
+  if (contrast) {
+    const imagined = { title: [contrast.title], isImagined: true };
+    const otherStory = storyOf(contrast);
+    const at = otherStory.placeOf(contrast.differsFrom);
+    const withCut = (picture: TimePicture): TimePicture =>
+      at > 0 ? { ...picture, cut: { label: ['same until here'], at: picture.lanes.map(() => at) } } : picture;
+    const decision = otherStory.moments.find((moment) => moment.did !== null && moment.at >= contrast.differsFrom);
+    if (decision && decision !== otherStory.moments.at(-1))
+      slides.push({
+        says: say`${who(decision.id)} ${decision.did!}.`,
+        panels: [{ picture: withCut(otherStory.upTo(decision)), ...rule, ...imagined }],
+      });
+    slides.push(conclusionOf(contrast, withCut(otherStory.upTo()), imagined));
+  }
   // The question's answer stands below this picture, so it's of the round that gave that answer.
   const concept = lab.concept(seen.settings);
   return [...slides, ideaSlide({ ...concept, definition: concept.definition || summary }, stageOf(lab, real))];
@@ -145,26 +158,31 @@ function exampleOf(lab: Lab, seen: Seen<AnyLabTypes>, group: Group, property?: P
     const role = roleOf(lab, self, settings).replace(/^(the|an?) /, '');
     return role ? [[self.id, { text: say`${[role]}` }] as const] : [];
   });
-  const { messages, reports, choices } = seen.historyOf(group);
+  const { messages, reports, choices, starts } = seen.historyOf(group);
   const history = {
     messages,
+    starts,
     reports: latestOfEachNode(reports, ({ id }) => id),
     choices: latestOfEachNode(choices, ({ id }) => id),
   };
   const played = { ...history, look: lab.look, settings, ids: group[0].group, roles: new Map<NodeId, Thing>(roles) };
-  const whole = { played, group, breach: property?.brokenBy(group) ?? null, heldBecause: property?.heldBecause };
+  const fields = property ? fieldsReadBy(property, group) : new Set<string>();
+  const whole = {
+    played,
+    group,
+    fields,
+    breach: property?.brokenBy(group) ?? null,
+    heldBecause: property?.heldBecause,
+  };
   if (property?.kind !== 'always' || !whole.breach) return whole;
   // Safety breaks at one report, and the story ends there.
-  const reportedById = new Map<NodeId, object>();
   for (const last of played.reports) {
-    const breach = property.brokenBy(withReported(group, reportedById.set(last.id, last.reported)));
-    if (breach) return { ...upTo(whole, last), breach, last };
+    const soFar = upTo(whole, last);
+    const breach = property.brokenBy(soFar.group);
+    if (breach) return { ...soFar, breach, last };
   }
   return whole;
 }
-
-const withReported = (group: Group, reportedById: ReadonlyMap<NodeId, object>) =>
-  group.map((self) => ({ ...self, reported: reportedById.get(self.id) ?? {} })) as unknown as Group;
 
 function upTo(example: Example, last: Report<AnyLabTypes>): Example {
   const { played, group } = example;
@@ -173,62 +191,97 @@ function upTo(example: Example, last: Report<AnyLabTypes>): Example {
   const messages = played.messages.filter(({ from, sentAt }) =>
     from === last.id ? sentAt < last.at : sentAt <= last.at,
   );
-  const choices = played.choices.filter(({ at }) => at <= last.at);
-  const soFar = withReported(group, new Map(reports.map(({ id, reported }) => [id, reported])));
-  return { ...example, played: { ...played, reports, messages, choices }, group: soFar };
+  const soFar = group.map((self) => {
+    const own = reports.filter(({ id }) => id === self.id);
+    const reportedAt = Object.fromEntries(own.flatMap(({ at, fields }) => fields.map((field) => [field, at])));
+    return { ...self, reported: own.at(-1)?.reported ?? {}, reportedAt };
+  });
+  return { ...example, played: { ...played, reports, messages }, group: soFar as unknown as Group };
 }
 
-/** A round in which the property held is told up to the report that broke it in the other: say, a node's second read. */
-function endingLike(held: Example, { played, last }: Example): Example {
+/**
+ * A round in which the property held is told until all witnesses have done what broke it in the other: say, until both
+ * have printed, or until a node's second read.
+ */
+function endingLike(held: Example, { played, last, breach }: Example): Example {
   if (last === undefined) return held;
-  const isAlike = ({ id, fields }: Report<AnyLabTypes>) => id === last.id && fields.join() === last.fields.join();
-  const same = held.played.reports.filter(isAlike)[played.reports.filter(isAlike).length - 1];
-  return same ? upTo(held, same) : held;
+  const counterparts = [...new Set([last.id, ...witnessesIn(breach!)])].flatMap((witness) => {
+    const isAlike = ({ id, fields }: Report<AnyLabTypes>) => id === witness && fields.join() === last.fields.join();
+    return held.played.reports.filter(isAlike)[played.reports.filter(isAlike).length - 1] ?? [];
+  });
+  const latest = held.played.reports.findLast((report) => counterparts.includes(report));
+  return latest && counterparts.some(({ id }) => id === last.id) ? upTo(held, latest) : held;
 }
 
 const witnessesIn = (words: Words): NodeId[] => [
   ...new Set(words.flatMap((part) => (typeof part === 'object' && 'node' in part ? part.node : []))),
 ];
 
-/** Without witnesses, a story is about those who had the last word. */
-const lastToReport = (played: PlayedGroup): NodeId[] =>
-  [
-    ...new Set(
-      momentsOf(played)
-        .map(({ id }) => id)
-        .toReversed(),
-    ),
-  ].slice(0, MAX_STAGE_PLACES);
+/** Those who have reported what the property looks at, or else anything, the latest first. */
+function lastToReport(played: PlayedGroup, fields: Topic['fields']): NodeId[] {
+  const moments = momentsOf(played).toReversed();
+  const onTopic = moments.filter(({ field }) => fields.has(field));
+  return (onTopic.length > 0 ? onTopic : moments).map(({ id }) => id);
+}
 
-/** The same students with the same choices, in the first variant in which the property ends otherwise. */
+/** The same round, in the first variant in which the property ends otherwise. */
 function contrastTo(
   lab: Lab,
   seen: Seen<AnyLabTypes>,
   example: Example,
   property: Property<AnyLabTypes>,
   imagine: Imagine<AnyLabTypes>,
-): (Example & { readonly title: string }) | null {
+): (Example & { readonly title: string; readonly differsFrom: Milliseconds }) | null {
   const { ids } = example.played;
-  // The simulator gives one answer to each of a student's questions, so their last one comes first.
-  const actions = example.played.choices.toReversed().flatMap(({ id, question, choice }): ChoiceAction[] => {
-    const parsed = v.safeParse(v.pipe(v.string(), v.parseJson()), choice);
-    const place = ids.indexOf(id);
-    return parsed.success ? [{ do: 'decide', place, question, choice: parsed.output as Json, pace: 'at once' }] : [];
-  });
+  const group = seen.groups.find(([first]) => first.group === ids)!;
+  const sameAs = { group, settings: seen.settings, history: seen.historyOf(group) };
   const defaults = defaultSettings(lab);
   for (const [text, changes] of Object.entries({ ...lab.variants, 'The lab has its usual settings': {} })) {
     const settings = { ...defaults, ...changes };
     const same = lab.properties(settings).find(({ name }) => name === property.name);
     if (!same || JSON.stringify(settings) === JSON.stringify({ ...defaults, ...seen.settings })) continue;
-    const other = imagine({ group: ids, settings, actions });
+    const other = imagine({ group: ids, settings, sameAs });
     if (!other || holdsIn(same, other.groups[0]) === !example.breach) continue;
-    return { ...exampleOf(lab, other, other.groups[0], same), title: inLowerCase(text) };
+    const differsFrom = firstDifference(
+      exampleOf(lab, other, other.groups[0]).played,
+      exampleOf(lab, seen, group).played,
+    );
+    return { ...exampleOf(lab, other, other.groups[0], same), title: inLowerCase(text), differsFrom };
   }
   return null;
 }
 
+/** Until this time of the imagined round, every node has shown, sent and got the same as in the real one. */
+function firstDifference(imagined: PlayedGroup, real: PlayedGroup): Milliseconds {
+  const beginningOf = ({ starts }: PlayedGroup) => Math.min(...starts.map(({ at }) => at));
+  const [realStreams, shiftMs] = [streamsOf(real), beginningOf(imagined) - beginningOf(real)];
+  const times = streamsOf(imagined).flatMap((events, stream) => {
+    const others = realStreams[stream]!;
+    const index = [...events, null].findIndex(
+      (event, i) => !event || JSON.stringify(event.what) !== JSON.stringify(others[i]?.what),
+    );
+    return [events[index]?.at ?? Infinity, (others[index]?.at ?? Infinity) + shiftMs];
+  });
+  return Math.min(...times);
+}
+
+/** The events that come in a fixed order: each node's moments, and each link's departures and arrivals. */
+function streamsOf(played: PlayedGroup): { readonly at: Milliseconds; readonly what: unknown }[][] {
+  const [{ ids, messages }, moments] = [played, momentsOf(played)];
+  return ids.flatMap((self) => [
+    moments.flatMap(({ id, at, thing, did }) => (id === self ? { at, what: [thing, did] } : [])),
+    ...ids.flatMap((receiver) => {
+      const sent = messages.filter(({ from, to }) => from === self && to === receiver);
+      return [
+        sent.map(({ type, body, sentAt }) => ({ at: sentAt, what: [type, body] })),
+        sent.flatMap(({ type, body, arrivesAt }) => (arrivesAt === null ? [] : { at: arrivesAt, what: [type, body] })),
+      ];
+    }),
+  ]);
+}
+
 /** A slide for each moment that has a sentence. If they're too many, the shortest neighbours share one, or the first go. */
-function stepsOf({ moments }: CausalStory, introduce: (id: NodeId) => Words): { says: Words; last: Moment }[] {
+function stepsOf({ moments }: StoryPictures, introduce: (id: NodeId) => Words): { says: Words; last: Moment }[] {
   const told = moments.filter(({ did }) => did !== null);
   const steps = told.map((last) => {
     const subject = told.find(({ id }) => id === last.id) === last ? introduce(last.id) : who(last.id);
@@ -236,10 +289,12 @@ function stepsOf({ moments }: CausalStory, introduce: (id: NodeId) => Words): { 
   });
   const joinedAt = (i: number) => say`${steps[i]!.says} ${steps[i + 1]!.says}`;
   const lengthAt = (i: number) => textOf(joinedAt(i), () => 'Hedgehog').length;
-  while (steps.length > MAX_STEPS) {
+  while (steps.length > STEP_COUNT.usual) {
     const [shortest = 0] = [...steps.keys()].slice(0, -1).sort((a, b) => lengthAt(a) - lengthAt(b));
-    if (lengthAt(shortest) > MAX_SENTENCE_LENGTH) steps.shift();
-    else steps.splice(shortest, 2, { says: joinedAt(shortest), last: steps[shortest + 1]!.last });
+    if (lengthAt(shortest) <= MAX_SENTENCE_LENGTH)
+      steps.splice(shortest, 2, { says: joinedAt(shortest), last: steps[shortest + 1]!.last });
+    else if (steps.length > STEP_COUNT.max) steps.shift();
+    else break;
   }
   return steps;
 }
@@ -269,9 +324,8 @@ function tallyOf(property: Property<AnyLabTypes>, groups: readonly Group[]): Tal
 /** How a group ended, with nothing hidden any more. */
 function stageOf({ look }: Lab, { group, breach }: Example): Panel {
   const actors = group.map((self) => revealedActor(look.reports, self));
-  const rows = [actors.slice(0, look.topRowCount), atMost(MAX_STAGE_PLACES, actors.slice(look.topRowCount))];
   return {
     title: yourRound([breach ? 'the rule was broken' : 'how it ended']),
-    picture: { kind: 'stage', rows: rows.filter((row) => row.length > 0), arrows: [] },
+    picture: { kind: 'stage', rows: inRows(actors, look.topRowCount), arrows: [] },
   };
 }

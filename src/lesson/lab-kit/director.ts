@@ -1,6 +1,5 @@
-import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { NodeOrder } from '../../node/network/node-condition.ts';
-import type { TeamLabActivity } from '../../room/activity/activity.ts';
+import type { LabLinkRule, TeamLabActivity } from '../../room/activity/activity.ts';
 import type { Json } from '../../node/vocabulary.ts';
 import type { TeamLab } from './kinds.ts';
 import type { AnyLabTypes } from './protocol.ts';
@@ -100,9 +99,14 @@ export const linksOf = (
   lab: TeamLab,
   groups: readonly PlayerGroup<AnyLabTypes>[],
   settings: object,
-): readonly LinkRule[] => {
+): readonly LabLinkRule[] => {
   const classIds = groups.flat().map(({ id }) => id);
-  return groups.flatMap((group) => lab.links?.(group, settings, classIds) ?? []);
+  const rules = groups.flatMap((group) => lab.links?.(group, settings, classIds) ?? []);
+  // A hold is a rule of its own, because the lab's node carries it out, and not the link.
+  return rules.flatMap(({ hold, ...rule }) => {
+    const hasFaults = Object.keys(rule).length > ['from', 'to'].length;
+    return [...(hasFaults ? [rule] : []), ...(hold ? [{ from: rule.from, to: rule.to, hold }] : [])];
+  });
 };
 
 function cuesOf({ cue }: ScriptStep<AnyLabTypes>, groups: readonly PlayerGroup<AnyLabTypes>[]): RoundProgress['cues'] {

@@ -1,9 +1,9 @@
 import type { Action } from './action.ts';
 import type { LabTypes } from './protocol.ts';
 import type { NodeId } from '../../node/vocabulary.ts';
-import type { PlayerView } from './players.ts';
+import type { PlayerGroup, PlayerView } from './players.ts';
 import type { ScriptStep } from './steps.ts';
-import type { Seen } from './history.ts';
+import type { GroupHistory, Seen } from './history.ts';
 import type { Slide } from '../../room/slides/slide.ts';
 import type { Words } from '../../room/slides/words.ts';
 
@@ -36,6 +36,12 @@ export interface World<T extends LabTypes> {
   readonly steps?: readonly ScriptStep<T>[];
   readonly actions?: readonly Action[];
   readonly seed?: number;
+  /** A round of the same group with other settings. This one repeats it for as long as its own settings allow. */
+  readonly sameAs?: {
+    readonly group: PlayerGroup<T>;
+    readonly settings: T['settings'];
+    readonly history: Omit<GroupHistory<T>, 'nameOf'>;
+  };
 }
 
 /** Plays a world. Null if that never ends, or if the page has no simulator. */

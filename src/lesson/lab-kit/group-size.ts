@@ -2,7 +2,9 @@ import type { DefinedLab } from './kinds.ts';
 
 /** What follows from a lab's `group.size`. */
 
-type Sized = Pick<DefinedLab, 'group'>;
+interface Sized {
+  readonly group: Pick<DefinedLab['group'], 'size'>;
+}
 
 /** The whole class is one group, over the links that it has anyway. */
 export const playsOverOverlay = ({ group }: Sized): boolean => group.size === 'whole class';

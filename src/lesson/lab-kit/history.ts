@@ -11,8 +11,9 @@ export interface Message<T extends LabTypes> {
   readonly to: NodeId;
   readonly type: MessageType<T> | `${MessageType<T>}-answer`;
   readonly sentAt: Milliseconds;
-  /** Null if it was lost. */
+  /** Null if it was lost, or if its link still holds it. */
   readonly arrivesAt: Milliseconds | null;
+  readonly isHeld?: true;
   /**
    * For a reply, its request. Otherwise the message that its sender was handling, perhaps before a timer or a student's
    * choice. Null if the sender acted of its own accord, or if that message wasn't recorded.
@@ -56,6 +57,16 @@ export interface MadeChoice {
   readonly question: string;
   /** As JSON. A hostile node can put any text here. */
   readonly choice: string;
+  /** How long after it was asked for. */
+  readonly afterMs: Milliseconds;
+  readonly isByNode: boolean;
+}
+
+/** When a node began the round, and the seed of its random numbers. */
+export interface Start {
+  readonly id: NodeId;
+  readonly at: Milliseconds;
+  readonly seed: string;
 }
 
 /** The history of a group, earliest first. */
@@ -63,6 +74,7 @@ export interface GroupHistory<T extends LabTypes> {
   readonly messages: readonly Message<T>[];
   readonly reports: readonly Report<T>[];
   readonly choices: readonly MadeChoice[];
+  readonly starts: readonly Start[];
   readonly nameOf: (id: NodeId) => string;
 }
 
@@ -77,4 +89,4 @@ export interface Seen<T extends LabTypes> {
   readonly run?: Timeline | undefined;
 }
 
-export const NO_HISTORY = { messages: [], reports: [], choices: [] } as const;
+export const NO_HISTORY = { messages: [], reports: [], choices: [], starts: [] } as const;

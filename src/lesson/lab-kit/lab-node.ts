@@ -7,7 +7,7 @@ import { Random } from '../../node/runtime/random.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { encodedBytes } from '../../node/wire/frame.ts';
 import type { ChoiceTime } from '../../room/protocol-options.ts';
-import { CAUSE, type Cause, causeOf } from './cause.ts';
+import { CAUSE, type Cause, causeOf, HELD_KIND, RELEASED_KIND } from './cause.ts';
 import type { TeamLab } from './kinds.ts';
 import type { LabHost, LabTypes, Player } from './protocol.ts';
 import type { SeenMessage } from './history.ts';
@@ -27,8 +27,8 @@ import { ANSWER_SUFFIX, BODY, bodyToRecord } from './label.ts';
  * `round.ts`.
  */
 
-/** Messages can arrive before this node has heard of their round. It keeps up to this many of each sender. */
-const MAX_EARLY_MESSAGES = 256;
+/** Messages can arrive before this node has heard of their round, or on a link that holds them. It keeps this many of each sender. */
+const MAX_WAITING_MESSAGES = 256;
 
 /** Simulated students take about as long to decide as a quick real one. */
 const THINK_TIME_MS = { min: 500, max: 2_500 };
@@ -166,6 +166,14 @@ const nodeChoicesKeyOf = (round: number) => `${diskPrefixOf(round)}/node choices
 /** By question, the latest choice as JSON if the node made it, and null if the student did. */
 type NodeChoices = { readonly [question: string]: string | null };
 
+interface WaitingMessage {
+  readonly from: NodeId;
+  readonly message: Envelope;
+  /** The sender's own number for it. */
+  readonly number: number;
+  isHeld: boolean;
+}
+
 export class LabNode implements Protocol<Envelope> {
   readonly #lab: TeamLab;
   readonly #host: Host<Envelope>;
@@ -173,8 +181,8 @@ export class LabNode implements Protocol<Envelope> {
   /** Undefined until the node first hears from the room. */
   #assignment: Assignment | null | undefined;
   #runningRound: RunningRound | null = null;
-  /** Messages of rounds that this node hasn't heard of yet. `number` is the sender's own number for the message. */
-  #earlyMessages: { readonly from: NodeId; readonly message: Envelope; readonly number: number }[] = [];
+  /** In their order of arrival. */
+  #waitingMessages: WaitingMessage[] = [];
 
   constructor(lab: TeamLab, host: Host<Envelope>, environment: LabEnvironment) {
     this.#lab = lab;
@@ -197,17 +205,21 @@ export class LabNode implements Protocol<Envelope> {
       assignment?.number === this.#assignment?.number &&
       (assignment?.group === null) === (this.#assignment?.group === null);
     this.#assignment = assignment;
-    if (isSameRound) return this.#runningRound?.assign(assignment!);
+    if (isSameRound) this.#runningRound?.assign(assignment!);
+    else this.#changeRound(assignment);
+    const waiting = this.#waitingMessages;
+    this.#waitingMessages = [];
+    for (const each of waiting) this.#deliverOrKeep(each);
+  }
+
+  #changeRound(assignment: Assignment | null): void {
     this.#runningRound?.end();
     this.#runningRound = null;
     const { disk } = this.#host;
     for (const key of disk.keys()) if (!key.startsWith(diskPrefixOf(assignment?.number))) disk.delete(key);
-    const earlyMessages = this.#earlyMessages;
-    this.#earlyMessages = [];
     this.#joinStore(assignment);
-    if (assignment === null || assignment.group === null) return;
-    this.#begin(assignment, assignment.group);
-    for (const { from, message, number } of earlyMessages) this.receive(from, message, number);
+    if (assignment?.group) this.#begin(assignment, assignment.group);
+    else this.#waitingMessages = [];
   }
 
   /**
@@ -272,10 +284,22 @@ export class LabNode implements Protocol<Envelope> {
   }
 
   receive(from: NodeId, message: Envelope, number = 0): void {
-    const currentRound = this.#assignment?.number ?? 0;
-    const hasSpace = () => this.#earlyMessages.filter((early) => early.from === from).length < MAX_EARLY_MESSAGES;
-    if (message.round > currentRound && hasSpace()) this.#earlyMessages.push({ from, message, number });
-    if (message.round === currentRound) this.#runningRound?.receive(from, message, causeOf(from, number));
+    this.#deliverOrKeep({ from, message, number, isHeld: false });
+  }
+
+  /** The trace has a held message as received, so annotations say when the player really got it. */
+  #deliverOrKeep(waiting: WaitingMessage): void {
+    const { from, message, number } = waiting;
+    const { number: round = 0, heldSenders } = this.#assignment ?? {};
+    if (message.round < round) return;
+    const cause = causeOf(from, number);
+    const isHeld = message.round === round && heldSenders?.includes(from) === true;
+    const mustWait = isHeld || message.round > round;
+    if (mustWait && this.#waitingMessages.filter((each) => each.from === from).length >= MAX_WAITING_MESSAGES) return;
+    if (isHeld !== waiting.isHeld) this.#host.record(isHeld ? HELD_KIND : RELEASED_KIND, { round, [CAUSE]: cause });
+    waiting.isHeld = isHeld;
+    if (mustWait) this.#waitingMessages.push(waiting);
+    else this.#runningRound?.receive(from, message, cause);
   }
 }
 

@@ -9,7 +9,7 @@ import { atMost } from './telling.ts';
 /** The pictures of a round while it runs: a team as the projector shows it, and all that one node can see. */
 
 /** More don't fit beside each other. */
-const MAX_TEAM_PLACES = 7;
+const MAX_TEAM_PLACES = 8;
 const MAX_TEAM_ARROWS = 3;
 const MAX_PEERS = 3;
 

@@ -15,7 +15,7 @@ export interface Look<T extends LabTypes> extends Partial<Pictures<T>> {
     readonly [Field in keyof T['reported']]?: (
       value: T['reported'][Field],
       self: ReportingPlayer<T>,
-    ) => ReportLook | null;
+    ) => ReportLook<keyof T['reported'] & string> | null;
   };
   readonly messages?: MessageLooks<T>;
 }
@@ -32,12 +32,17 @@ export interface Pill extends Pick<Thing, 'tone' | 'sign'> {
   readonly text: Text;
 }
 
-export interface ReportLook extends Pill {
+export interface ReportLook<Field extends string = string> extends Pill {
   /**
    * What the node did, in the simple past and without its subject: ‘read €12’. Its phone puts ‘You’ before that, and a
    * slide its name.
    */
   readonly did?: Text;
+  /**
+   * For what lasts, such as holding a lock: the field whose next report ends it, which may be this one again. A slide
+   * then draws a bar, so that ‘at the same time’ can be seen.
+   */
+  readonly until?: Field;
   /** The projector shows it during the round. Players can see that, so it must be something that all nodes may know. */
   readonly isPublic?: true;
 }

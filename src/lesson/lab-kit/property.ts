@@ -19,7 +19,7 @@ export interface Property<T extends LabTypes> {
   readonly name: string;
   /**
    * A sentence that says how it's broken in this group, or null if it holds. The nodes that it names with `who` are its
-   * witnesses: the slides tell what led to their last reports.
+   * witnesses: the slides tell what led to their last reports of the fields that it has looked at. Name four at most.
    */
   readonly brokenBy: (group: PlayerGroup<T>) => Words | null;
   /** Why it holds with these settings, for the slide of such a round. Leave it out where it would only hold by luck. */
@@ -34,6 +34,25 @@ export interface Property<T extends LabTypes> {
 
 export const holdsIn = (property: Property<AnyLabTypes>, group: PlayerGroup<AnyLabTypes>): boolean =>
   !property.brokenBy(group);
+
+/** The reported fields that a property looks at in this group. They're what its slides have to show. */
+export function fieldsReadBy(property: Property<AnyLabTypes>, group: PlayerGroup<AnyLabTypes>): Set<string> {
+  const fields = new Set<string>();
+  const watched = <Values extends object>(values: Values) =>
+    new Proxy(values, {
+      get(target, field) {
+        fields.add(String(field));
+        return Reflect.get(target, field);
+      },
+    });
+  const players = group.map((self) => ({
+    ...self,
+    reported: watched(self.reported),
+    reportedAt: watched(self.reportedAt),
+  }));
+  property.brokenBy(players as unknown as PlayerGroup<AnyLabTypes>);
+  return fields;
+}
 
 const withoutWitnesses =
   (kind: Property<LabTypes>['kind']) =>

@@ -2,6 +2,7 @@ import type { TraceEvent } from '../../node/trace/event.ts';
 import type { Tick } from '../../node/clocks/event-clock.ts';
 import { tickOf } from '../../node/trace/node-history.ts';
 import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { LabLinkRule } from '../../room/activity/activity.ts';
 import { type ChangedFiles, parseChangedFiles } from '../../room/activity/changed-files.ts';
 import type { TeamLab } from './kinds.ts';
 import type { AnyLabTypes } from './protocol.ts';
@@ -26,6 +27,7 @@ export interface Round {
   readonly cues?: { readonly [id: NodeId]: string };
   /** The nodes that make their students' choices in the current step. */
   readonly hurried?: readonly NodeId[];
+  readonly links?: readonly LabLinkRule[];
 }
 
 /** Whether the link between two nodes is open when their round begins. */
@@ -40,6 +42,8 @@ export interface Assignment extends Pick<Round, 'number' | 'settings' | 'gone'> 
   readonly secret: Json | undefined;
   readonly cue?: string | undefined;
   readonly isHurried?: boolean;
+  /** The nodes whose messages to this one are held for now. */
+  readonly heldSenders?: readonly NodeId[];
 }
 
 /** How many play together in a large class: enough for a majority of five, and few enough to follow everybody. */
@@ -110,7 +114,7 @@ export function newRound(
 }
 
 export function assignmentOf(round: Round, id: NodeId): Assignment {
-  const { number, settings, groups, gone, secrets, cues, hurried = [] } = round;
+  const { number, settings, groups, gone, secrets, cues, hurried = [], links = [] } = round;
   const startingGroup = groups.find((each) => each.includes(id)) ?? null;
   const group = gone.includes(id) ? null : startingGroup;
   return {
@@ -122,6 +126,7 @@ export function assignmentOf(round: Round, id: NodeId): Assignment {
     secret: secrets[id],
     cue: cues?.[id],
     isHurried: hurried.includes(id),
+    heldSenders: links.flatMap(({ from, to, hold }) => (hold && to === id ? from : [])),
   };
 }
 

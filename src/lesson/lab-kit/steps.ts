@@ -1,7 +1,7 @@
 import { type CUE } from './choice.ts';
 import type { LabTypes, MessageType } from './protocol.ts';
-import type { LinkRule } from '../../node/network/link-rule.ts';
 import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
+import type { LabLinkRule } from '../../room/activity/activity.ts';
 import type { PlayerGroup, PlayerView } from './players.ts';
 
 /** What is done to a round from outside: its steps, and the faults of its links. `director.ts` carries that out. */
@@ -39,7 +39,7 @@ export interface Orders<T extends LabTypes> {
 }
 
 /** The same faults in both directions between two nodes. */
-export function linkRulesBetween(a: NodeId, b: NodeId, rule: Omit<LinkRule, 'from' | 'to'>): LinkRule[] {
+export function linkRulesBetween(a: NodeId, b: NodeId, rule: Omit<LabLinkRule, 'from' | 'to'>): LabLinkRule[] {
   return [
     { from: a, to: b, ...rule },
     { from: b, to: a, ...rule },

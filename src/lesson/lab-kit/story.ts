@@ -6,9 +6,17 @@ import type { Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import type { TeamLab } from './kinds.ts';
 import type { AnyLabTypes } from './protocol.ts';
 import type { PlayerGroup, PlayerView, PlayerGroups } from './players.ts';
-import { type Message, type GroupHistory, type Report, type Seen, NO_HISTORY, type MadeChoice } from './history.ts';
+import {
+  type Message,
+  type GroupHistory,
+  type Report,
+  type Seen,
+  NO_HISTORY,
+  type MadeChoice,
+  type Start,
+} from './history.ts';
 import type { StateLabel } from './look.ts';
-import { CAUSE, causeOf } from './cause.ts';
+import { CAUSE, causeOf, HELD_KIND, RELEASED_KIND } from './cause.ts';
 import { REPORT_KIND, parseReport } from './report.ts';
 import { BODY, labelOf, messageFieldsOf, recordedBody } from './label.ts';
 
@@ -125,13 +133,21 @@ function historyOf(
     // A message's type can label its arrow, and a modified tab can report any words as one.
     .filter(({ kind }) => messageFieldsOf(lab, kind) !== undefined);
   const correctionMsOf = clockCorrectionsOf(flights);
+  /** By receiver and message: when its link let it go, or null if that still holds it. */
+  const releases = new Map<string, Milliseconds | null>();
+  for (const { node, at, kind, detail } of events)
+    if (kind === HELD_KIND || kind === RELEASED_KIND)
+      releases.set(`${node} ${detail[CAUSE]}`, kind === HELD_KIND ? null : at);
   const timedFlights = flights
     .map((flight) => {
-      const { number, arrivesAt } = simulated?.(flight) ?? { arrivesAt: flight.arrivesAt };
+      const { number, arrivesAt: receivedAt } = simulated?.(flight) ?? { arrivesAt: flight.arrivesAt };
+      const releasedAt = releases.get(`${flight.to} ${causeOf(flight.from, flight.send.message)}`);
+      const arrivesAt = releasedAt === undefined ? receivedAt : releasedAt;
       const sentAt = flight.sentAt + correctionMsOf(flight.from);
       return {
         flight,
         number,
+        isHeld: releasedAt === null,
         sentAt,
         arrivesAt: arrivesAt && Math.max(arrivesAt + correctionMsOf(flight.to), sentAt),
       };
@@ -143,7 +159,7 @@ function historyOf(
   const findCause = (id: NodeId, cause: unknown, at: Milliseconds) =>
     sentSoFar.get(`${id} ${cause}`)?.findLast(({ sentAt }) => sentAt <= at + CLOCK_ERROR_MS) ?? null;
   // A message can only name an earlier one as its cause, so even lies make no cycle.
-  const messages = timedFlights.map(({ flight: { from, to, kind: type, send }, number, sentAt, arrivesAt }) => {
+  const messages = timedFlights.map(({ flight: { from, to, kind: type, send }, number, isHeld, sentAt, arrivesAt }) => {
     const cause = findCause(from, send.detail?.[CAUSE], sentAt);
     const body = recordedBody(lab, type, send.detail?.[BODY]);
     const message = {
@@ -155,6 +171,7 @@ function historyOf(
       cause,
       ...(number !== undefined && { number }),
       ...(body && { body }),
+      ...(isHeld && { isHeld }),
     };
     const key = `${to} ${causeOf(from, send.message)}`;
     sentSoFar.set(key, [...(sentSoFar.get(key) ?? []), message]);
@@ -164,10 +181,13 @@ function historyOf(
   const reportedSoFar = new Map<NodeId, object>();
   const reports: Report<AnyLabTypes>[] = [];
   const choices: MadeChoice[] = [];
+  const starts: Start[] = [];
   for (const { node: id, at: recordedAt, kind, detail } of events) {
     const at = recordedAt + correctionMsOf(id);
-    if (kind === 'chose' && typeof detail['choice'] === 'string')
-      choices.push({ id, at, question: String(detail['question']), choice: detail['choice'] });
+    const { question, choice, afterMs, isByNode, seed } = detail;
+    if (kind === 'ready' && !starts.some((start) => start.id === id)) starts.push({ id, at, seed: String(seed) });
+    if (kind === 'chose' && typeof choice === 'string' && typeof afterMs === 'number')
+      choices.push({ id, at, question: String(question), choice, afterMs, isByNode: isByNode === true });
     const fields = kind === REPORT_KIND ? parseReport(detail, lab) : null;
     if (fields === null) continue;
     const reported = { ...reportedSoFar.get(id), ...fields };
@@ -175,7 +195,7 @@ function historyOf(
     reports.push({ id, at, reported, fields: Object.keys(fields), cause: findCause(id, detail[CAUSE], at) });
   }
   reports.sort((a, b) => a.at - b.at);
-  return { messages, reports, choices, nameOf };
+  return { messages, reports, choices, starts, nameOf };
 }
 
 /** Enough passes for a chain of messages through a class. */

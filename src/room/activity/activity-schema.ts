@@ -113,7 +113,10 @@ const teamLabFields = {
   leftBehind: v.optional(players, []),
   hurried: v.optional(players, []),
   secrets: boundedRecord(MAX_ROOM_CAPACITY, v.record(nodeIdSchema, json)),
-  links: v.pipe(v.array(linkRuleSchema), v.maxLength(MAX_RULES)),
+  links: v.pipe(
+    v.array(v.union([linkRuleSchema, v.strictObject({ from: nodeIdSchema, to: nodeIdSchema, hold: v.literal(true) })])),
+    v.maxLength(MAX_RULES),
+  ),
 };
 
 export const activitySchema: v.GenericSchema<unknown, Activity> = v.variant('kind', [

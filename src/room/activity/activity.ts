@@ -145,7 +145,7 @@ export interface TeamLabActivity extends LabVote {
   /** The teacher changed the room's state during this round, so its numbers say nothing about the lab. */
   readonly isDisturbed: boolean;
   /** The faults that the lab gives to links, on top of the teacher's. Empty unless a round is running. */
-  readonly links: readonly LinkRule[];
+  readonly links: readonly LabLinkRule[];
 }
 
 /** How a round has ended. */
@@ -250,3 +250,6 @@ export function withResult<Voted extends VotedActivity>(
 ): WithResult<Voted> {
   return Object.assign({}, activity, result ?? NO_RESULT, { code: code ?? null, recorded: recorded ?? null });
 }
+
+/** With `hold`, the lab's messages wait on the link, and arrive in order once the rule is gone. Other protocols' don't. */
+export type LabLinkRule = LinkRule & { readonly hold?: boolean | undefined };

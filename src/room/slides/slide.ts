@@ -123,6 +123,8 @@ const time = v.strictObject({
       spans: listOf(v.strictObject({ thing, from: number, to: number })),
       /** What happened at one moment, such as a look at the clock. It's a dot on the lane, with the thing beside it. */
       events: v.optional(listOf(v.strictObject({ thing, at: number, weight }))),
+      /** Something is left out just before each of these times. */
+      gaps: v.optional(listOf(number)),
       outages: v.optional(listOf(v.strictObject({ state: v.picklist(['paused', 'down']), from: number, to: number }))),
     }),
   ),
@@ -140,6 +142,8 @@ const time = v.strictObject({
       diamond: v.optional(v.picklist(['filled', 'hollow'])),
     }),
   ),
+  /** How many earlier reports and messages had no room. */
+  leftOutCount: v.optional(number),
   /** Each partitions the lanes for a while, below the one with this index. */
   walls: v.optional(listOf(v.strictObject({ below: number, from: number, to: number }))),
   /** The labels of the time axis. Without them, it only shows the order of events. */
@@ -152,11 +156,17 @@ const time = v.strictObject({
 const ring = v.strictObject({
   kind: v.literal('ring'),
   places: listOf(
-    v.strictObject({ at: number, tone, label: v.optional(v.strictObject({ name: wordsSchema, keyCount: number })) }),
+    v.strictObject({
+      at: number,
+      tone,
+      label: v.optional(v.strictObject({ name: wordsSchema, keyCount: v.optional(number) })),
+    }),
     MAX_RING_POINTS,
   ),
   keys: listOf(v.strictObject({ at: number, tone }), MAX_RING_POINTS),
   ranges: listOf(v.strictObject({ from: number, to: number, tone })),
+  /** Each leads across the ring, from one position to another, such as a finger of Chord. */
+  arrows: v.optional(listOf(v.strictObject({ from: number, to: number, tone }))),
 });
 
 /** It begins at 0. */

@@ -12,7 +12,8 @@ export function actorsIn({ picture }: Panel): readonly Actor[] {
   return picture.kind === 'time' ? picture.lanes.map(({ actor }) => actor) : [];
 }
 
-export const arrowsIn = ({ picture }: Panel): readonly Arrow[] => ('arrows' in picture ? picture.arrows : []);
+export const arrowsIn = ({ picture }: Panel): readonly Arrow[] =>
+  picture.kind === 'stage' || picture.kind === 'time' ? picture.arrows : [];
 
 /** A node knows itself, what it has sent and what has reached it, but not what became of its own messages. */
 function viewOf(panel: Panel, id: string): string | null {

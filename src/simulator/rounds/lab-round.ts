@@ -22,6 +22,7 @@ import {
   type LabNode,
   type Overrides,
 } from '../../lesson/lab-kit/lab-node.ts';
+import { REPORT_KIND } from '../../lesson/lab-kit/report.ts';
 import type { NodeServices } from '../../lesson/lab-kit/services.ts';
 import { addRoundStores, type RoundStores } from '../../protocols/store/round-stores.ts';
 import { boardProtocolOf } from '../../protocols/board/board.ts';
@@ -41,7 +42,7 @@ import type { Json, Milliseconds, NodeId } from '../../node/vocabulary.ts';
 import { Cluster } from '../cluster.ts';
 import type { Assumptions, SystemModels } from '../../lesson/lab-kit/system-models.ts';
 import { Random, RandomByLabel } from '../../node/runtime/random.ts';
-import type { RecordedIncarnation } from './recorded-round.ts';
+import type { Circumstances, RecordedIncarnation } from './recorded-round.ts';
 import { type NumberedMessage, Steering, type SteeringOptions } from './steering.ts';
 import { TraceHash } from '../trace-hash.ts';
 import { ringSuccessors } from '../../protocols/membership/overlay.ts';
@@ -76,6 +77,9 @@ const MAX_STEP_MS: Milliseconds = 180_000;
  * node couldn't take it.
  */
 const POLL_EVERY_MS: Milliseconds = 200;
+
+/** With given circumstances, reports take no time either. A link then lets its messages go no later than it did before. */
+const PROMPT_POLL_MS: Milliseconds = 10;
 
 /** The longest that a node's assignment (its group, its secret and the settings) takes to come from the server. */
 const MAX_ASSIGNMENT_DELAY_MS: Milliseconds = 500;
@@ -190,6 +194,9 @@ export interface SimulatedRoundResult {
   readonly hash: string;
   /** The label of the script's step that never ended. Null if all did. */
   readonly stuckStep: string | null;
+  readonly durationMs: Milliseconds;
+  /** The longest time in which no node reported or chose anything. */
+  readonly longestStillnessMs: Milliseconds;
   /** A sentence about each student who has left, reloaded or slept. */
   readonly absences: readonly string[];
   /** Draws the round as a timeline. Null without `keepsTrace`. */
@@ -248,6 +255,7 @@ export class SimulatedActivity {
   /** By node and message type, called as soon as that node sends such a message. */
   readonly #crashTriggers = new Map<string, () => void>();
   readonly #absences: string[] = [];
+  readonly #stillness = { since: Infinity, longestMs: 0 };
   readonly #trace = new TraceIndex();
   /** Each change of the faults on the links, for the story. */
   readonly #ruleChanges: AppliedRules[] = [];
@@ -274,7 +282,7 @@ export class SimulatedActivity {
       ...(conditions.recorded && { ids: conditions.recorded.groups.flat() }),
       seed: `${this.#random.next()}`,
       // Recorded arrival times already include the wait for the disk.
-      maxWriteMs: conditions.recorded ? 0 : MAX_DISK_WRITE_MS,
+      maxWriteMs: this.#circumstances ? 0 : MAX_DISK_WRITE_MS,
       trace: (event) => this.#handleEvent(event),
       // Each link has its own random numbers, so that losing a message doesn't change the delays on other links.
       delay: (from, to) => min + jitter * jitters.next(`${from} ${to}`) + this.#extraDelayMs(`${from} ${to}`),
@@ -289,6 +297,10 @@ export class SimulatedActivity {
       },
     });
     if (!this.#isLargeClass) this.cluster.linkAll();
+  }
+
+  get #circumstances(): Circumstances | undefined {
+    return this.#conditions.recorded ?? this.#conditions.circumstances;
   }
 
   /** Begins a round that the main one will abort. */
@@ -310,7 +322,10 @@ export class SimulatedActivity {
     this.#beginRound(MAIN_ROUND_NUMBER, ids);
     this.#scheduleAbsences();
     this.#replayFailures();
+    const beganAt = (this.#stillness.since = cluster.time.now());
     const stuckStep = this.#runScript();
+    const durationMs = cluster.time.now() - beganAt;
+    const longestStillnessMs = this.#endStillness();
     if (stuckStep === null && this.#conditions.playsOn) this.#playOn();
     // A page recomputes the result whenever a report arrives, so late ones still count.
     for (const event of this.#newestReports.values()) this.#roundState!.add(event);
@@ -320,6 +335,8 @@ export class SimulatedActivity {
       groups,
       hash: this.#hash.hex,
       stuckStep,
+      durationMs,
+      longestStillnessMs,
       absences: this.#absences,
       storyOf: (build) => storyOf(this.#tracedRound(messages), groups, build),
       seenOf: (someGroups) => ({
@@ -418,6 +435,7 @@ export class SimulatedActivity {
     const { time } = this.cluster;
     let stuckDeadline = time.now() + MAX_STEP_MS;
     const recordedEnd = time.now() + (this.#conditions.recorded?.durationMs ?? 0);
+    const pollMs = this.#conditions.circumstances ? PROMPT_POLL_MS : POLL_EVERY_MS;
     let lastSituation = '';
     let isOver = false;
     for (;;) {
@@ -432,9 +450,9 @@ export class SimulatedActivity {
         continue;
       }
       if (time.now() >= stuckDeadline) return scriptOf(this.#lab, this.#settings)[step]!.label;
-      time.runFor(isOver ? Math.min(POLL_EVERY_MS, recordedEnd - time.now()) : POLL_EVERY_MS);
+      time.runFor(isOver ? Math.min(pollMs, recordedEnd - time.now()) : pollMs);
       // This is true once in each `REPORT_POLL_MS`.
-      if (time.now() % REPORT_POLL_MS < POLL_EVERY_MS)
+      if (time.now() % REPORT_POLL_MS < pollMs)
         for (const event of this.#newestReports.values())
           if (this.#reportRandom.next(event.node) >= this.#conditions.reportLossShare) this.#roundState!.add(event);
     }
@@ -496,16 +514,19 @@ export class SimulatedActivity {
    * student chooses as `conditions.actions` say, or by habit.
    */
   #overridesFor(index: number, incarnation: number): Overrides {
-    const id = this.#conditions.recorded?.groups.flat()[index];
+    const id = this.#circumstances?.groups.flat()[index];
     if (id === undefined) return { decide: (question, alternatives) => this.#decide(index, question, alternatives) };
     const recorded = this.#recordedIncarnation(index, incarnation);
     const choicesLeft = [...(recorded?.choices ?? [])];
     return {
       ...(recorded && { seed: recorded.seed }),
       actualDelayOf: (delay) => delay + this.#steering.timerLatenessMs(id, this.cluster.time.now() + delay),
-      decide: (question) => {
+      decide: (question, options) => {
         const choiceIndex = choicesLeft.findIndex((choice) => choice.question === question);
-        return choiceIndex < 0 ? undefined : choicesLeft.splice(choiceIndex, 1)[0];
+        const [planned] = choiceIndex < 0 ? [] : choicesLeft.splice(choiceIndex, 1);
+        // Other settings may offer other options.
+        const isGone = this.#conditions.circumstances && planned && !isAmong(options, planned.choice);
+        return isGone ? undefined : planned;
       },
     };
   }
@@ -542,7 +563,10 @@ export class SimulatedActivity {
         if (this.#round) {
           // A recorded round has its cues among its choices.
           const cues = this.#conditions.recorded ? {} : this.#progress.cues;
-          const assignment = assignmentOf({ ...this.#round, cues, gone: this.#roundState!.gone }, id);
+          const assignment = assignmentOf(
+            { ...this.#round, cues, links: this.#progress.links, gone: this.#roundState!.gone },
+            id,
+          );
           node.dispatch(() => protocols.assign(assignment));
         }
       },
@@ -563,16 +587,28 @@ export class SimulatedActivity {
     // The teacher's page gets a node's changes of state, and its annotations: the events that a protocol records
     // itself, which include its reports.
     if (!['annotation', 'crash', 'start', 'pause', 'resume'].includes(type)) return;
+    if (type === 'annotation' && [REPORT_KIND, 'chose'].includes(event.kind)) this.#endStillness();
     const eventKey = type === 'annotation' ? `${event.kind} ${Object.keys(event.detail).join()}` : type;
     this.#newestReports.set(`${node} ${eventKey}`, event);
     // The cluster starts its nodes in its constructor, before there is a round.
     const roundState = this.#roundState;
     if (roundState === null) return;
     const deliverReport = () =>
-      this.cluster.time.after(MAX_REPORT_DELAY_MS * this.#reportRandom.next(node), () => roundState.add(event));
+      this.cluster.time.after(
+        (this.#conditions.circumstances ? 0 : MAX_REPORT_DELAY_MS) * this.#reportRandom.next(node),
+        () => roundState.add(event),
+      );
     if (this.#reportRandom.next(node) >= this.#conditions.reportLossShare) deliverReport();
     // Some reports arrive twice.
     if (this.#reportRandom.next(node) < this.#conditions.reportLossShare) deliverReport();
+  }
+
+  /** Returns the longest so far. */
+  #endStillness(): Milliseconds {
+    const [stillness, now] = [this.#stillness, this.cluster.time.now()];
+    stillness.longestMs = Math.max(stillness.longestMs, now - stillness.since);
+    stillness.since = now;
+    return stillness.longestMs;
   }
 
   /** Makes a node choose, pause or crash, as the script, an action or the recording says. */
@@ -630,8 +666,8 @@ export class SimulatedActivity {
   }
 
   #recordedIncarnation(index: number, incarnation: number): RecordedIncarnation | undefined {
-    const { recorded } = this.#conditions;
-    return recorded?.nodes[recorded.groups.flat()[index]!]?.incarnations[incarnation - 1];
+    const circumstances = this.#circumstances;
+    return circumstances?.nodes[circumstances.groups.flat()[index]!]?.incarnations[incarnation - 1];
   }
 
   /**

@@ -1,19 +1,22 @@
 import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
 import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
 import { type PlayerGroup, type PlayerGroups, hasGroups } from '../../lesson/lab-kit/players.ts';
-import { type Measure, meanOf, measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
+import { type Measure, measuredForTheory, type Measured } from '../../lesson/lab-kit/measure.ts';
 import { defaultSettings, rightAnswersOf } from '../../lesson/lab-kit/question.ts';
 import { naturalLog } from '../../node/network/distribution.ts';
 import { NOTHING_IMAGINED, showsItsCase, slidesOf, factsOf } from '../../lesson/lab-kit/telling.ts';
+import { brokenProperties } from '../../lesson/lab-kit/property.ts';
+import { textOf } from '../../room/slides/words.ts';
+import type { Milliseconds } from '../../node/vocabulary.ts';
 import { canMakeItsPoint } from '../../lesson/lab-kit/director.ts';
 import { examplesFirst, teamsOf } from '../../lesson/lab-kit/endings.ts';
 import { groupSizes, teamSize } from '../../lesson/lab-kit/round.ts';
 import { DEFAULT_OPTIONS, isFullMesh } from '../../room/protocol-options.ts';
 import type { TeamEnding } from '../../room/activity/activity.ts';
-import { type Hang, hangOf } from './hang.ts';
+import { eventLinesOf, type Hang, hangOf } from './hang.ts';
 import { type RoundConditions, type SimulatedRoundResult, playRound, DISRUPTIONS } from './lab-round.ts';
 import { TraceHash } from '../trace-hash.ts';
-import { hasFixedSize } from '../../lesson/lab-kit/group-size.ts';
+import { fixedSizesOf, hasFixedSize } from '../../lesson/lab-kit/group-size.ts';
 
 /**
  * Tests a lab statistically: over many simulated rounds, its measures (shares or means) must match theory, and the
@@ -128,6 +131,21 @@ export interface SimulatedClassResult extends Pick<TeamEnding, 'outcome' | 'resu
   /** The shares of the class whose phones offered them a real choice, and only asked for an opinion. */
   readonly choiceShare: number;
   readonly opinionShare: number;
+  readonly durationMs: Milliseconds;
+  readonly longestStillnessMs: Milliseconds;
+}
+
+interface ClassFindings {
+  readonly breaches: readonly Breach[];
+  /** What happened in the group that is most likely at fault, line by line. */
+  readonly tellEvents: () => string[];
+}
+
+/** A property that some group has broken, with the lab's sentence about that. */
+interface Breach {
+  readonly name: string;
+  readonly isOnPurpose: boolean;
+  readonly how: string;
 }
 
 /** Seeds take turns among these: every student stays, one leaves for good, or one reloads the page ('crash'). */
@@ -141,11 +159,13 @@ export const absenceFor = (seed: number) => ABSENCES[seed % ABSENCES.length]!;
 export function playClass(
   lab: TeamLab,
   settings: object,
-  nodes: number,
+  classSize: number,
   seed: number,
   absence: 'leave' | 'crash' | 'sleep' | null = absenceFor(seed),
   network: RoundConditions['network'] = 'lan',
-): SimulatedClassResult | { readonly hang: Hang } {
+): (SimulatedClassResult | { readonly hang: Hang }) & ClassFindings {
+  // Simulated students fill up a class that is smaller than one group.
+  const nodes = Math.max(classSize, fixedSizesOf(lab, settings)[0] ?? 0);
   const play = (presentCount: number, absent: Pick<RoundConditions, 'actions' | 'sleeper'>) => {
     const inTeams = !isFullMesh(presentCount, DEFAULT_OPTIONS);
     const played = playRound(lab, settings, seed, {
@@ -177,7 +197,13 @@ export function playClass(
   const mustStartOver = !canMakeItsPoint(lab, firstAttempt.startingGroups, firstAttempt.groups);
   const played = mustStartOver ? play(absence === 'leave' && !hasFixedSize(lab) ? nodes - 1 : nodes, {}) : firstAttempt;
   const { startingGroups, groups, stuckStep, seenOf, size, questions, players, presentCount } = played;
-  if (stuckStep !== null || groups.length === 0) return { hang: hangOf(lab, settings, seed, played) };
+  const breaches = brokenProperties(lab, settings, groups).map(({ name, breaksOnPurpose, brokenBy }) => ({
+    name,
+    isOnPurpose: Boolean(breaksOnPurpose),
+    how: textOf(groups.map(brokenBy).find(Boolean)!, played.nameOf),
+  }));
+  const findings = { breaches, tellEvents: () => eventLinesOf(lab, settings, played) };
+  if (stuckStep !== null || groups.length === 0) return { hang: hangOf(lab, settings, played), ...findings };
   const endings = teamsOf(lab, groups as PlayerGroups<AnyLabTypes>).map((team) => ({
     team,
     outcome: factsOf(lab, team, settings).outcome,
@@ -197,37 +223,18 @@ export function playClass(
   );
   const choiceShare = shareAsked(offered.filter(({ question }) => !lab.choices[question]?.isOpinion));
   const opinionShare = shareAsked(offered) - choiceShare;
-  return { outcome, result: factsOf(lab, team, settings).summary, isRight, isExplained, choiceShare, opinionShare };
-}
-
-/** The class sizes in which every lab should work: a seminar, and a class that is large enough to play in teams. */
-export const CLASS_SIZES = [7, 28] as const;
-
-/** The share of classes whose round should show the right answer, with its cause. */
-export const MIN_RIGHT_ANSWER_SHARE = 0.95;
-
-/**
- * Plays many classes with a lab's default settings. The `failedClasses` didn't see the right answer together with its
- * cause, and each says what it saw instead. The shares are means over the classes. Those in which nobody was away
- * play again with a student who sleeps, and these rounds only count among the `hangs`.
- */
-export function playClasses(lab: TeamLab, { nodes, firstSeed, seeds }: SamplingOptions) {
-  const allSeeds = Array.from({ length: seeds }, (_, i) => firstSeed + i);
-  const endings = allSeeds.map((seed) => playClass(lab, defaultSettings(lab), nodes, seed));
-  const withSleepers = allSeeds
-    .filter((seed) => absenceFor(seed) === null)
-    .map((seed) => playClass(lab, defaultSettings(lab), nodes, seed, 'sleep'));
-  const failedClasses = endings.flatMap((ending, i) => {
-    const seed = firstSeed + i;
-    if ('hang' in ending) return { seed, observed: 'no end' };
-    if (!ending.isRight) return { seed, observed: `‘${ending.outcome}’` };
-    return ending.isExplained ? [] : { seed, observed: `no cause to show: ${ending.result}` };
-  });
+  const { summary: result } = factsOf(lab, team, settings);
+  const { durationMs, longestStillnessMs } = played;
   return {
-    failedClasses,
-    hangs: [...endings, ...withSleepers].flatMap((ending) => ('hang' in ending ? ending.hang : [])),
-    choiceShare: meanOf(endings.map((ending) => ('hang' in ending ? 0 : ending.choiceShare))),
-    opinionShare: meanOf(endings.map((ending) => ('hang' in ending ? 0 : ending.opinionShare))),
+    outcome,
+    result,
+    isRight,
+    isExplained,
+    choiceShare,
+    opinionShare,
+    durationMs,
+    longestStillnessMs,
+    ...findings,
   };
 }
 

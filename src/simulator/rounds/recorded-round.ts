@@ -34,6 +34,9 @@ export interface RecordedRound {
   readonly result: string;
 }
 
+/** What stays the same if a round is played again with other settings. Its script then gives its own orders and cues. */
+export type Circumstances = Pick<RecordedRound, 'groups' | 'nodes' | 'journeys'>;
+
 export interface RecordedJourney {
   readonly sentAt: Milliseconds;
   /** Null if it was lost. */

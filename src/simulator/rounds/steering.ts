@@ -8,7 +8,7 @@ import { decodeFrame } from '../../node/wire/frame.ts';
 import { ROOM } from '../machine.ts';
 import { arrivalsWithFaults, faultsAimedAt, nodeFaultsOf } from '../steered-message.ts';
 import type { RandomByLabel } from '../../node/runtime/random.ts';
-import type { RecordedJourney, RecordedRound } from './recorded-round.ts';
+import type { Circumstances, RecordedJourney, RecordedRound } from './recorded-round.ts';
 
 /**
  * Steering decides the fate of each message in a simulated round of a lab. It numbers the lab's messages in the order
@@ -47,6 +47,8 @@ export interface SteeringOptions {
   readonly loss?: number;
   /** A real class's round to replay, with the same nodes, choices and delays of messages. */
   readonly recorded?: RecordedRound;
+  /** Instead of `recorded`: those of an earlier round, for one with other settings. */
+  readonly circumstances?: Circumstances;
 }
 
 /** A message or timer this close to its recorded time is snapped to that time, so that small errors don't add up. */
@@ -72,7 +74,7 @@ export class Steering {
   readonly #faults: readonly MessageAction[];
   readonly #loss: number;
   readonly #lossRandom: RandomByLabel;
-  readonly #recorded: RecordedRound | undefined;
+  readonly #recorded: Circumstances | undefined;
   /** How many of the lab's messages each link has carried. */
   readonly #messageCountByLink = new Map<string, number>();
   /** The virtual time at which the round began. Recorded times count from here. */
@@ -81,9 +83,13 @@ export class Steering {
   /** Each message's number in this round, by its sender and the sender's own number for it, which a restart resets. */
   readonly #numberBySenderKey = new Map<string, number>();
 
-  constructor(lab: TeamLab, { actions = [], loss = 0, recorded }: SteeringOptions, lossRandom: RandomByLabel) {
+  constructor(
+    lab: TeamLab,
+    { actions = [], loss = 0, recorded, circumstances }: SteeringOptions,
+    lossRandom: RandomByLabel,
+  ) {
     this.#lab = lab;
-    this.#recorded = recorded;
+    this.#recorded = recorded ?? circumstances;
     this.#faults = actions.filter(isMessageAction);
     this.#loss = loss;
     this.#lossRandom = lossRandom;

@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { takePageErrors } from '../../support/evidence.ts';
 import { REPOSITORY } from '../../support/repository.ts';
-import { Classroom, fullMesh, withoutFrames } from '../../support/tabs/classroom.ts';
+import { Classroom, fullMesh, idsOf, withoutFrames } from '../../support/tabs/classroom.ts';
 import { HANDBOOK_PAGE } from '../../support/tabs/controls.ts';
 import { words } from '../../support/tabs/parts.ts';
-import { playLab } from '../../support/tabs/played-lab.ts';
+import { openLabOf, playLab, playToTheEnd, startLab } from '../../support/tabs/played-lab.ts';
 import { button } from '../../support/tabs/press.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { addFiles, tempFolder } from '../../support/temp-folder.ts';
@@ -58,4 +59,27 @@ test('after a save, every tab and worker has the new version of a lab, which is 
 
   await teacher.page.goto(`${classroom.server.origin}/handbook/my-lab`);
   await button(teacher.page, HANDBOOK_PAGE.saveFirstSlide).waitFor();
+});
+
+test('real links hold the second example’s requests until two have asked', async () => {
+  const labs = tempFolder({
+    'printer/lab.ts': readFileSync(join(REPOSITORY, 'src/course/template/printer.ts'), 'utf8'),
+  });
+  const classroom = await Classroom.open({ server: { args: ['--labs', labs] } });
+  onTestFinished(() => classroom.close());
+  const teacher = await Teacher.of(classroom);
+  const students = await classroom.join(3, undefined, withoutFrames);
+  await fullMesh(students);
+  await teacher.watches(3);
+
+  await startLab(teacher, students, 'printer');
+  // The second one only asks long after the first one's request would have arrived.
+  const [first] = (await openLabOf(teacher)).groups[0]!;
+  const asker = students[(await idsOf(students)).indexOf(first!)]!;
+  await asker.until('its button', ({ lab }) => lab.choose('want', 'I want to print'));
+  await setTimeout(2_000);
+  const { outcome, slides } = await playToTheEnd(teacher, students);
+
+  expect(outcome).toBe('Two print at once');
+  expect(slides!.join().match(/saw a tie/g)!.length).toBeGreaterThanOrEqual(2);
 });

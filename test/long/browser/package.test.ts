@@ -86,8 +86,11 @@ test('netsplit sim saves a history, and netsplit check reads it', () => {
 test('netsplit new-lab writes a lab that netsplit sim plays, and whose types an editor can check', () => {
   const folder = tempFolder();
   netsplit(folder, 'new-lab', 'labs/mine');
-  const played = netsplit(folder, 'sim', '--labs', 'labs', '--points', '--seeds', '1');
-  expect(played).toMatchObject({ status: 0, stdout: expect.stringMatching(/^mine {2}1 of 1 classes/) });
+  const played = netsplit(folder, 'sim', '--labs', 'labs', '--seeds', '1');
+  expect(played).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^mine, with its usual settings\n {2}1 of 1 classes/),
+  });
 
   writeFileSync(join(folder, 'labs/mine/handbook.ts'), WRONG_ENTRY);
   const { stdout } = spawnSync(join(REPOSITORY, 'node_modules/.bin/tsc'), ['-p', 'labs'], { cwd: folder });

@@ -68,33 +68,49 @@ test('each mistake is told by file and line, the good labs are taught, and a sav
   expect(await textAt((await offered())[0])).toContain('All have come.');
 }, 120_000);
 
-test('sim --points says where a round hangs, even if only a sleeper makes it hang', () => {
+test('sim says where a round hangs, even if only a sleeper makes it hang', () => {
   const impatient = `const tick = (left: number, at = host.monotonic()) => host.after(500, () => {
     if (host.monotonic() - at < 2_000) left > 0 ? tick(left - 1) : ${REPORTS} }); tick(16);`;
   const labs = tempFolder({ 'impatient/lab.ts': labThat(impatient) });
-  const { status, stdout } = netsplit(labs, ...'sim --labs . --points --nodes 4 --seed 3 --seeds 1'.split(' '));
-  expect(stdout).toMatch(/seed 3, the step ‘All say so’ never finished\. (\w+) fell asleep[^]*\1 .* reported nothing/);
+  const { status, stdout } = netsplit(labs, ...'sim --labs . --nodes 4 --seed 3 --seeds 1'.split(' '));
+  expect(stdout).toMatch(/the step ‘All say so’ never finished\. (\w+) fell asleep[^]*\1 .* reported nothing/);
   expect(status).toBe(1);
 });
 
 test('sim stops a loop that the first check has missed, and says where it is', () => {
   const labs = tempFolder({ 'loops/lab.ts': labThat(`while (host.group.length === 4) host.random(); ${REPORTS}`) });
-  const { status, stderr } = netsplit(labs, ...'sim --labs . --points --nodes 4'.split(' '));
+  const { status, stderr } = netsplit(labs, ...'sim --labs . --nodes 4'.split(' '));
   expect([status, stderr]).toEqual([
     1,
-    expect.stringMatching(/is ready[^]*loops\/lab\.ts:8: The lab was still running/),
+    expect.stringMatching(/is loaded[^]*loops\/lab\.ts:8: The lab was still running/),
   ]);
 }, 60_000);
 
 test('new-lab writes a lab that makes its point, and refuses to overwrite it or to take a name of ours', () => {
   const folder = tempFolder();
-  expect(netsplit(folder, 'new-lab', 'labs/mine').stdout).toContain(
-    'netsplit sim --labs labs --points --scenario mine',
-  );
-  const played = netsplit(folder, ...'sim --labs labs --points --scenario mine --nodes 7 --seeds 3'.split(' '));
-  expect(played).toMatchObject({ status: 0, stdout: expect.stringMatching(/^mine {2}3 of 3 classes/) });
+  expect(netsplit(folder, 'new-lab', 'labs/mine').stdout).toContain('netsplit sim --labs labs --scenario mine');
+  const played = netsplit(folder, ...'sim --labs labs --scenario mine --nodes 7 --seeds 3'.split(' '));
+  expect(played).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^mine, with its usual settings\n {2}3 of 3 classes/),
+  });
 
   addFiles(folder, { 'labs/mine/lab.ts': 'my work' });
   for (const name of ['mine', 'gossip', 'Lab1']) expect(netsplit(folder, 'new-lab', `labs/${name}`).status).toBe(2);
   expect(readFileSync(join(folder, 'labs/mine/lab.ts'), 'utf8')).toBe('my work');
 });
+
+test('the check fails if a bug is planted in a variant of the second example, and its command repeats that', () => {
+  const folder = tempFolder();
+  netsplit(folder, 'new-lab', 'labs/mine', '--printer');
+  expect(netsplit(folder, ...'sim --labs labs --seeds 6'.split(' ')).status).toBe(0);
+
+  const source = readFileSync(join(folder, 'labs/mine/lab.ts'), 'utf8');
+  addFiles(folder, { 'labs/mine/lab.ts': source.replace(' && hasLowerId', ' && false') });
+  const { status, stdout } = netsplit(folder, ...'sim --labs labs --seeds 6'.split(' '));
+  const breach = /FAILED: The property ‘At most one prints at a time’ broke.*/;
+  expect([status, stdout]).toEqual([1, expect.stringMatching(breach)]);
+  const repeated = netsplit(folder, ...stdout.match(/see its events: netsplit (.*)/)![1]!.split(' '));
+  expect([repeated.status, repeated.stdout.match(breach)![0]]).toEqual([1, stdout.match(breach)![0]]);
+  expect(repeated.stdout).toMatch(/ s {2}\w+ got ‘request’ {"time":1} from \w+/);
+}, 60_000);

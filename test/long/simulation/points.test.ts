@@ -2,15 +2,10 @@ import { expect, test } from 'vitest';
 import { TEAM_LABS } from '#src/course/contents.ts';
 import { withSystemModels } from '#src/course/system-models/with-system-models.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
-import {
-  absenceFor,
-  CLASS_SIZES,
-  MIN_RIGHT_ANSWER_SHARE,
-  playClass,
-  playClasses,
-} from '#src/simulator/rounds/lab-statistics.ts';
+import { CLASS_SIZES, MIN_RIGHT_ANSWER_SHARE, playClasses } from '#src/simulator/rounds/lab-check.ts';
+import { absenceFor, playClass } from '#src/simulator/rounds/lab-statistics.ts';
 
-/** `npm run sim -- --points` prints the same numbers as a table, with 100 classes for every lab. */
+/** `npm run sim -- --points` prints the same numbers, with 100 classes for every lab. */
 
 const CLASSES = 100;
 
@@ -44,13 +39,9 @@ test.each(CASES)(
   'classes of $nodes with people’s habits see the point of $name in their own round',
   async ({ name, load, nodes }) => {
     const seeds = HEAVY.has(name) ? HEAVY_CLASSES : CLASSES;
-    const { failedClasses: misses } = playClasses(withSystemModels(await load()), {
-      nodes,
-      firstSeed: 1,
-      seeds,
-    });
-    const share = (seeds - misses.length) / seeds;
-    expect(share, JSON.stringify(misses)).toBeGreaterThanOrEqual(shareFor(name, nodes));
+    const lab = withSystemModels(await load());
+    const { rightCount, problems } = playClasses(lab, defaultSettings(lab), { nodes, firstSeed: 1, seeds });
+    expect(rightCount / seeds, JSON.stringify(problems)).toBeGreaterThanOrEqual(shareFor(name, nodes));
   },
   TIMEOUT_MS,
 );

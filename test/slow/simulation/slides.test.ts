@@ -4,6 +4,7 @@ import { CHAPTERS, TEAM_LABS } from '#src/course/contents.ts';
 import type { LockFacts } from '#src/course/labs/one-lock-for-all/facts.ts';
 import { tell as tellOfLock } from '#src/course/labs/one-lock-for-all/slides.ts';
 import { SPLIT_LINGERS_MS } from '#src/course/labs/the-last-seat/booking.ts';
+import printer from '#src/course/template/printer.ts';
 import type { TeamLab } from '#src/lesson/lab-kit/kinds.ts';
 import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
 import { defaultSettings } from '#src/lesson/lab-kit/question.ts';
@@ -40,6 +41,19 @@ test.for(SIMULATED_LABS)('SLIDE-2 the pictures of $name have room, and the solid
       seeds(tries(1, 10)).map((seed) => ({ nodes: 8, seed, changes })),
     ),
   ]);
+});
+
+test('the pictures of the guide’s second example have room', () => {
+  const lab = { ...printer, name: 'printer', title: '' };
+  for (const changes of [{}, ...Object.values(lab.variants)])
+    for (const seed of seeds(tries(1, 20))) {
+      const faults = faultsOfRound(lab, tellRound(lab, { nodes: 3, seed, changes }));
+      // `free-slides.test.ts` compares them with the trace, and knows that its roles have numbers.
+      expect(
+        faults.filter(([what]) => !what.startsWith('not in the trace')),
+        `${JSON.stringify(changes)}, seed ${seed}`,
+      ).toEqual([]);
+    }
 });
 
 const LARGE_CLASSES = SIMULATED_LABS.flatMap((lab) =>

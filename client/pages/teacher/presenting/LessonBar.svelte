@@ -186,14 +186,15 @@
     font-weight: 400;
   }
 
-  .quiet .onward :global(button) {
+  /* The pointer may still rest on it. */
+  .quiet .onward :global(:is(button, button:hover:not(:disabled))) {
     border-color: transparent;
     background: none;
     color: var(--text-muted);
   }
 
   /* A teacher with a clicker mustn't miss that a second press is needed. */
-  .quiet .onward.confirming :global(button) {
+  .quiet .onward.confirming :global(:is(button, button:hover:not(:disabled))) {
     color: var(--alarm);
     font-weight: 700;
   }

@@ -2,20 +2,26 @@ import type { RingPicture } from '#src/room/slides/slide.ts';
 import { centreOf, heightOf, type Point, widthOf } from '../../marks/geometry.ts';
 import { fitText } from '#src/room/slides/text-width.ts';
 import { arrowPaths } from '../../marks/arrow.ts';
-import { pathThrough } from './arrows.ts';
+import { pathThrough, trackBetween } from './arrows.ts';
 import type { Ink } from './marks.ts';
 import { boxAround, FONT_PX, GAP_PX, LINE_PX, row, shownText, textPiece } from './pieces.ts';
 import type { LayoutContext, Sheet } from './sheet.ts';
 
-/** Lays out a hash ring. Labels stand in a column on each side, as near to their places as there's room. */
+/** Lays out a ring. Labels stand in a column on each side, as near to their places as there's room. */
 
 const LABEL_PX = 160;
 const KEY_INSET_PX = 22;
 /** With more places than this, their dots are small. */
 const MAX_LARGE_PLACES = 30;
 const ARC_STEPS = 40;
+/** An arrow keeps this many points of its track clear of each place. */
+const ARROW_GAP_STEPS = 3;
 
-export function drawRing(sheet: Sheet, { places, keys, ranges }: RingPicture, { cast }: LayoutContext): void {
+export function drawRing(
+  sheet: Sheet,
+  { places, keys, ranges, arrows = [] }: RingPicture,
+  { cast }: LayoutContext,
+): void {
   const { box } = sheet;
   const centre = centreOf(box);
   const radius = Math.min(heightOf(box) / 2 - LINE_PX / 2, widthOf(box) / 2 - LABEL_PX);
@@ -28,13 +34,25 @@ export function drawRing(sheet: Sheet, { places, keys, ranges }: RingPicture, { 
   const dot = (at: Point, size: number, fill: Ink) =>
     sheet.pieces.push({ kind: 'box', box: boxAround(at, { width: size, height: size }), radius: size, fill });
 
-  const turn = arc(-0.12, 0.24, 0.5 * radius);
-  sheet.lines.push(
-    { kind: 'box', box: boxAround(centre, { width: 2 * radius, height: 2 * radius }), radius, stroke: 'faint' },
-    { kind: 'path', d: pathThrough(turn), stroke: 'faint' },
-    { kind: 'path', d: arrowPaths(turn.at(-4)!, turn.at(-1)!, 14).head, fill: 'faint' },
-  );
-  sheet.put(textPiece('clockwise', { ink: 'muted' }), centre);
+  const outline = boxAround(centre, { width: 2 * radius, height: 2 * radius });
+  sheet.lines.push({ kind: 'box', box: outline, radius, stroke: 'faint' });
+  // Arrows need the middle for themselves.
+  if (arrows.length === 0) {
+    const turn = arc(-0.12, 0.24, 0.5 * radius);
+    sheet.lines.push(
+      { kind: 'path', d: pathThrough(turn), stroke: 'faint' },
+      { kind: 'path', d: arrowPaths(turn.at(-4)!, turn.at(-1)!, 14).head, fill: 'faint' },
+    );
+    sheet.put(textPiece('clockwise', { ink: 'muted' }), centre);
+  }
+  for (const { from, to, tone = 'muted' as const } of arrows) {
+    const track = trackBetween(pointAt(from), pointAt(to)).slice(ARROW_GAP_STEPS, -ARROW_GAP_STEPS);
+    if (track.length <= ARROW_GAP_STEPS) continue;
+    sheet.lines.push(
+      { kind: 'path', d: pathThrough(track.slice(0, -ARROW_GAP_STEPS)), stroke: tone, strokeWidth: 4 },
+      { kind: 'path', d: arrowPaths(track[0]!, track.at(-1)!, 18).head, fill: tone },
+    );
+  }
   for (const { from, to, tone } of ranges)
     sheet.lines.push({ kind: 'path', d: pathThrough(arc(from, (to - from + 1) % 1)), stroke: tone, strokeWidth: 7 });
   for (const { at, tone } of keys) dot(pointAt(at, radius - KEY_INSET_PX), 9, tone ?? 'faint');
@@ -44,7 +62,7 @@ export function drawRing(sheet: Sheet, { places, keys, ranges }: RingPicture, { 
     const [place, ink] = [pointAt(at), tone ?? 'text'] as const;
     dot(place, places.length > MAX_LARGE_PLACES ? 8 : 18, ink);
     if (!label) continue;
-    const count = textPiece(`${label.keyCount}`, { ink });
+    const count = textPiece(`${label.keyCount ?? ''}`, { ink });
     const name = fitText(shownText(label.name, cast), LABEL_PX - count.width - 3 * GAP_PX, FONT_PX);
     const piece = row([textPiece(name, { ink }), count]);
     const side = place.x < centre.x ? -1 : 1;

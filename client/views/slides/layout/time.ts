@@ -1,3 +1,4 @@
+import { counted } from '#src/lesson/lab-kit/wording.ts';
 import type { TimePicture, TimeLane } from '#src/room/slides/slide.ts';
 import type { Box, Point } from '../../marks/geometry.ts';
 import { fitText } from '#src/room/slides/text-width.ts';
@@ -35,6 +36,21 @@ const CUT_LABEL_SHARES = [0.82, 0.18, 0.7, 0.3, 0.5];
 
 const smallText = (text: string, ink: Ink): Piece => textPiece(text, { ink, fontPx: SMALL_FONT_PX });
 
+/** Three dots, which stand above a lane so that they take none of its room. */
+const gapPiece: Piece = {
+  width: 28,
+  height: 8,
+  at: ({ x, y }) =>
+    [-10, 0, 10].map((dx) => ({
+      kind: 'box',
+      box: boxAround({ x: x + dx, y }, { width: 7, height: 7 }),
+      radius: 4,
+      fill: 'text',
+    })),
+};
+
+export const leftOutText = (count: number): string => `${counted(count, 'event')} left out`;
+
 function putIfFree(sheet: Sheet, piece: Piece, centres: readonly Point[]): void {
   const centre = sheet.freePlace(piece, centres);
   if (centre) sheet.put(piece, centre);
@@ -60,7 +76,7 @@ function drawCut(sheet: Sheet, points: readonly Point[], left: number): Point[] 
 
 export function drawTime(
   sheet: Sheet,
-  { lanes, arrows, until, cut, walls = [], ticks }: TimePicture,
+  { lanes, arrows, until, cut, walls = [], ticks, leftOutCount }: TimePicture,
   detail: LevelOfDetail,
   context: LayoutContext,
 ): void {
@@ -97,7 +113,7 @@ export function drawTime(
 
   /** Words that have no room in their place are put beside it, once all spans have theirs. */
   const asides: { readonly piece: Piece; readonly box: Box }[] = [];
-  lanes.forEach(({ actor, spans, outages = [] }, i) => {
+  lanes.forEach(({ actor, spans, gaps = [], outages = [] }, i) => {
     const [x, y] = [box.left + headWidth / 2, yOf(actor.id)];
     sheet.lines.push({ kind: 'path', d: `M${x} ${y}H${box.right - endWidth / 2}`, stroke: 'faint' });
     const parts = [
@@ -116,6 +132,8 @@ export function drawTime(
       if (!isInside && size.width >= EVENT_PX / 2)
         asides.push({ piece: smallText(shownText(thing.text ?? [], cast), thing.tone ?? 'text'), box: bar });
     }
+    for (const at of gaps)
+      sheet.pieces.push(...gapPiece.at({ x: xOf(at) + GAP_PX, y: y - THING_PX / 2 - gapPiece.height }));
     for (const { state, from, to } of outages) {
       const lineY = y + THING_PX / 2 + GAP_PX;
       const d = `M${xOf(from)} ${lineY}H${xOf(to)}`;
@@ -159,7 +177,11 @@ export function drawTime(
   drawArrows(sheet, routes, detail, context);
   if (cut && cutTrack.length > 0) {
     const label = thingPiece({ text: cut.label }, cast);
-    const centres = CUT_LABEL_SHARES.map((share) => cutTrack[Math.floor(share * cutTrack.length)]!);
+    const onLine = CUT_LABEL_SHARES.map((share) => cutTrack[Math.floor(share * cutTrack.length)]!);
+    const centres = [
+      ...onLine,
+      { x: Math.min(Math.max(cutTrack.at(-1)!.x, left + label.width / 2), box.right - label.width / 2), y: axisY },
+    ];
     sheet.pieces.push(...label.at(sheet.reserve(label, centres, [cutTrack])));
   }
   if (!isDense) drawEvents();
@@ -169,7 +191,11 @@ export function drawTime(
     putIfFree(sheet, piece, [{ x: Math.max(xOf(at), left + piece.width / 2), y: axisY + GAP_PX }]);
   }
   if (ticks) return;
+  const onAxis = ({ width }: Piece) =>
+    [(left + right) / 2, box.right - width / 2, left + width / 2, box.left + width / 2].map((x) => ({ x, y: axisY }));
   const axisLabel = textPiece('time →', { ink: 'muted' });
-  const axisXs = [(left + right) / 2, box.right - axisLabel.width / 2, left + axisLabel.width / 2];
-  sheet.put(axisLabel, ...axisXs.map((x) => ({ x, y: axisY })));
+  if (leftOutCount === undefined) return void sheet.put(axisLabel, ...onAxis(axisLabel));
+  const note = row([gapPiece, textPiece(leftOutText(leftOutCount), { ink: 'muted' })]);
+  sheet.put(note, ...onAxis(note));
+  putIfFree(sheet, axisLabel, onAxis(axisLabel));
 }

@@ -24,7 +24,7 @@ test('the same old prices are linearizable if the write is only confirmed after 
     .map((message) =>
       message.type === 'raise-answer' ? { ...message, arrivesAt: message.sentAt + 600_000 } : message,
     );
-  expect(analyseBakery({ ...seen, historyOf: () => ({ messages: delayed, reports, choices: [] }) }).verdict).toBe(
-    'linearizable',
-  );
+  expect(
+    analyseBakery({ ...seen, historyOf: () => ({ messages: delayed, reports, choices: [], starts: [] }) }).verdict,
+  ).toBe('linearizable');
 });

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import template from '#src/course/template/lab.ts';
+import printerLab from '#src/course/template/printer.ts';
 import type { Seen } from '#src/lesson/lab-kit/history.ts';
 import { protocolDefinitionOf } from '#src/lesson/lab-kit/lab-node.ts';
 import { ownPicture, teamPicture } from '#src/lesson/lab-kit/live-pictures.ts';
@@ -8,7 +9,7 @@ import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
 import { defaultSettings, markedRight } from '#src/lesson/lab-kit/question.ts';
 import { factsOf } from '#src/lesson/lab-kit/telling.ts';
 import type { Node } from '#src/node/runtime/node.ts';
-import type { Slide, TimePicture } from '#src/room/slides/slide.ts';
+import type { Slide, StagePicture, TimePicture } from '#src/room/slides/slide.ts';
 import { textOf, type Words } from '#src/room/slides/words.ts';
 import { courseLab } from '../../../../support/simulated/course-lab.ts';
 import { tellRound } from '../../../../support/simulated/told-rounds.ts';
@@ -30,6 +31,7 @@ import {
 /** What the kit gives a lab that draws nothing itself. */
 
 const lostUpdate = { ...template, name: 'lost-update', title: 'Lost update' };
+const printer = { ...printerLab, name: 'printer', title: 'One printer' };
 const passItOn = await courseLab('pass-it-on');
 const readItTwice = await courseLab('read-it-twice');
 
@@ -54,12 +56,12 @@ const conclusionIn = (slides: readonly Slide[]) => slides.find(({ panels }) => p
 
 test('a story has all that led to its witnesses’ reports, and the same choices in the variant that ends otherwise', () => {
   const { slides, seen } = tellRound(lostUpdate, { nodes: 3, seed: 1 }).teams[0]!;
-  const imagined = slides.find(({ panels }) => panels[0]!.isImagined)!;
+  const imagined = slides.findLast(({ panels }) => panels[0]!.isImagined)!;
   expect([inWords(conclusionIn(slides), seen), inWords(imagined, seen)]).toMatchInlineSnapshot(`
     [
       [
         "#1 and #2 paid in €70, but #0 only has €50.",
-        "#0: €0 → #2, €0 → #1, [has €20], [has €50]",
+        "#0: €0 → #1, €0 → #2, [has €20], [has €50]",
         "#1: [pays €20], set €20 → #0",
         "#2: [pays €50], set €50 → #0",
       ],
@@ -82,11 +84,53 @@ test('a story of broken safety ends with the report that broke it, and has one t
     [
       "#2 read €10 after #1 had read €12. Their quorums only shared #1, who still had €10.",
       "#0: [writes], €12 ✗ #1, €12 ✗ #2, €12 → #3",
-      "#1: [has €10], [reads €12], €10 → #2",
+      "#1: [has €10], €10 → #3, [reads €12], €10 → #2",
       "#2: [has €10], [reads €10]",
-      "#3: [has €12], €12 → #1",
+      "#3: [has €10], [has €12], [reads €12], €12 → #1",
     ]
   `);
+});
+
+test('held requests cross without a loss, and bars overlap only if two have printed at once', () => {
+  const { slides } = tellRound(printer, { nodes: 3, seed: 2 }).teams[0]!;
+  const [real, imagined] = slides
+    .filter(({ panels }) => panels[0]?.verdict?.tone)
+    .map(({ panels }) => panels[0]!.picture as TimePicture);
+  const overlapIn = ({ lanes }: TimePicture) => {
+    const bars = lanes
+      .map(({ spans }) => spans.filter(({ thing }) => thing.tone === 'pink'))
+      .filter(({ length }) => length > 0);
+    return [
+      bars.length,
+      Math.min(...bars.map((spans) => spans.at(-1)!.to)) > Math.max(...bars.map(([span]) => span!.from)),
+    ];
+  };
+  expect([overlapIn(real!), overlapIn(imagined!)]).toEqual([
+    [2, true],
+    [2, false],
+  ]);
+  expect([real!.leftOutCount, real!.arrows.filter(({ fate }) => fate)]).toEqual([undefined, []]);
+});
+
+test('a ‘What if’ is the same round until the first decision that differs, and begins with that', () => {
+  for (const seed of [1, 2, 4]) {
+    const { slides, seen } = tellRound(printer, { nodes: 3, seed }).teams[0]!;
+    const first = slides.find(({ panels }) => panels[0]!.isImagined)!;
+    const before = ({ panels }: Slide, x = (first.panels[0]!.picture as TimePicture).cut!.at[0]!) =>
+      (panels[0]!.picture as TimePicture).lanes.map(({ spans }) => spans.filter(({ from }) => from < x));
+    expect(inWords(first, seen)[0]).toBe('#0 deferred the OK to #1.');
+    expect(before(first)).toEqual(before(conclusionIn(slides)));
+  }
+});
+
+test('a group of eight is drawn as eight', () => {
+  const { look } = defineLabWith<AnyLabTypes>({ ...printer, group: { size: () => [8] }, look: {} });
+  const { groups, settings } = tellRound(
+    { ...lostUpdate, group: { ...lostUpdate.group, size: 8 }, steps: () => [] },
+    { nodes: 8, seed: 1 },
+  );
+  const pictures = [look.setUp({}), teamPicture(look, groups[0]!, settings, [])] as StagePicture[];
+  expect(pictures.map(({ rows }) => rows.flat().filter(({ sign }) => sign !== 'people').length)).toEqual([8, 8]);
 });
 
 test('a story has a message that its receiver kept until its student pressed a button', () => {

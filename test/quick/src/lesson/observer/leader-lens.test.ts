@@ -8,7 +8,7 @@ import { testNodeId } from '../../../../support/node-ids.ts';
 
 /** The moments of an election that are too rare to wait for in a virtual class. */
 
-const [A, B, C, D, E] = [0, 1, 2, 3, 4].map(testNodeId);
+const [A, B] = [testNodeId(0), testNodeId(1)];
 
 /** The nodes are A, B, C and so on, partition by partition. */
 function lensOf(partitions: readonly Partial<Standing>[][], winners: readonly Partial<Winner>[] = []) {
@@ -20,8 +20,11 @@ function lensOf(partitions: readonly Partial<Standing>[][], winners: readonly Pa
     activity: { seats: [], election: { hopMs: 450, crossingMs: 900 } },
     partitions: partitions.map((members) => ids.filter((id) => members.includes(standings.get(id)!))),
     winners,
-    standingOf: (id) => ({ at: 0, standing: { ...usual, voteCount: 0, timeoutMs: 9_000, ...standings.get(id) } }),
-  } as LiveFacts;
+    standingOf: (id: typeof A) => ({
+      at: 0,
+      standing: { ...usual, voteCount: 0, timeoutMs: 9_000, ...standings.get(id) },
+    }),
+  } as unknown as LiveFacts;
   const { says, panel } = leaderLens(facts);
   return { sentence: textOf(says, (id) => 'ABCDE'[ids.indexOf(id)]!), ...(panel as ElectionPanel) };
 }
@@ -60,13 +63,13 @@ test('if the sides count different voters, the lens says so, and no number passe
 });
 
 test('the lens says why the same leader has a higher term', () => {
-  const following = [B, C, D, E].map(() => ({ leader: A }));
+  const following = Array.from({ length: 4 }, () => ({ leader: A }));
   const noteAfter = (epoch: number) =>
     lensOf(
       [[{ role: 'leader', leader: A }, ...following]],
       [
-        { id: A!, epoch: 0, term: 1 },
-        { id: A!, epoch, term: 2 },
+        { id: A, epoch: 0, term: 1 },
+        { id: A, epoch, term: 2 },
       ],
     ).note;
   expect([noteAfter(0), noteAfter(1)]).toEqual(['elected again', 'voters changed']);

@@ -89,7 +89,7 @@ const formats: readonly [name: string, version: number, of: number, hash: string
     ],
   ],
   [
-    ...(['signaling', 62, signaling.SIGNALING_VERSION, '344e17f4e548757f'] as const),
+    ...(['signaling', 62, signaling.SIGNALING_VERSION, '995df764634077e9'] as const),
     [
       Object.entries(signaling).filter(([name]) => name.endsWith('Schema')),
       [roomStateSchema, roomChangeSchema, leadRequestSchema, remoteMessageSchema, nodeOrderSchema, orderAnswerSchema],
