@@ -110,9 +110,10 @@ export function changeLiveClass(state: LeadState, before: LiveClass, change: Liv
 }
 
 /** Under ‘Leader’, a split is meant to bring an election, so it cuts the leader off. */
-function splittingWall({ attendance }: LeadState, { lens, seats }: LiveClass): Wire[] {
+function splittingWall({ attendance }: LeadState, { lens, seats, election }: LiveClass): Wire[] {
   const leaderSeat = lens === 'leader' ? seats.findIndex(({ id }) => id === attendance.liveLeader) : -1;
-  return leaderSeat === -1 ? middleWall(seats.length) : wallBehind(leaderSeat, seats.length);
+  const isVoter = (seat: number) => election.wantedVoters.includes(seats[seat]!.id);
+  return leaderSeat === -1 ? middleWall(seats.length) : wallBehind(leaderSeat, seats.length, isVoter);
 }
 
 /** Whether the teacher has cut or unplugged anything. */

@@ -9,7 +9,7 @@ export type LiveChange =
   | { readonly do: 'set'; readonly settings: LiveSettings }
   | { readonly do: 'wires'; readonly fault: 'cuts' | 'slow'; readonly wires: readonly Wire[]; readonly isOn: boolean }
   | { readonly do: 'plug'; readonly id: NodeId; readonly isIn: boolean }
-  /** `split` builds a wall down the middle, and `heal` also undoes what students have broken. Either may stop or free the hands. */
+  /** `split` builds a wall, and `heal` also undoes what students have broken. Either may stop or free the hands. */
   | { readonly do: 'split' | 'heal'; readonly paused?: boolean }
   | { readonly do: 'new election' };
 

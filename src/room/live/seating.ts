@@ -73,9 +73,9 @@ export function middleWall(seatCount: number): Wire[] {
 
 /**
  * A wall that cuts this seat off with a few others, so that the rest has a majority to spare. It goes from top to bottom
- * if that cuts off a third of the class at most, and otherwise round a corner.
+ * if that cuts off a third of the voters at most, and otherwise round a corner.
  */
-export function wallBehind(seat: number, seatCount: number): Wire[] {
+export function wallBehind(seat: number, seatCount: number, isVoter = (_seat: number) => true): Wire[] {
   const [own, wires] = [placeOf(seat), wiresOf(seatCount)];
   const seats = Array.from({ length: seatCount }, (_, each) => each);
   // Its side reaches from it to the left or the right edge, and has all rows (0), those above it, or those below.
@@ -87,8 +87,10 @@ export function wallBehind(seat: number, seatCount: number): Wire[] {
       );
       const whole = wires.filter((each) => !hasWire(cuts, each));
       const sides = componentsOf(new Map(seats.map((each) => [each, neighboursIn(whole, each)])));
-      const size = sides.find((side) => side.includes(seat))!.length;
-      return sides.length === 2 ? { cuts, rank: down === 0 && 3 * size <= seatCount ? 0 : size } : [];
+      const size = sides.find((side) => side.includes(seat))!.filter(isVoter).length;
+      return sides.length === 2
+        ? { cuts, rank: down === 0 && 3 * size <= seats.filter(isVoter).length ? 0 : size }
+        : [];
     }),
   );
   return walls.sort((a, b) => a.rank - b.rank)[0]?.cuts ?? [];

@@ -116,7 +116,7 @@ export class Dispatcher {
       random: () => host.random(),
       monotonic: () => host.monotonic(),
       after: (id, delayMs) => {
-        // A timer that must never fire isn't set, because in a real class a node may fire its Raft's timers early.
+        // A timer that can never fire isn't set.
         if (delayMs !== Infinity)
           this.startCancellable(id, (onEnd) => host.after(checkedDelay('after', delayMs), onEnd));
       },

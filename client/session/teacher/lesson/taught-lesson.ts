@@ -13,7 +13,7 @@ import type { AuthoredText } from '#src/room/hidden.ts';
 import { liveOf } from '#src/room/lesson.ts';
 import type { Cancel } from '#src/node/runtime/host.ts';
 import { TaskQueue } from '#src/node/runtime/task-queue.ts';
-import type { Json, Milliseconds } from '#src/node/vocabulary.ts';
+import type { Json, Milliseconds, NodeId } from '#src/node/vocabulary.ts';
 import type { Refusal } from '#src/node/wire/signaling-messages.ts';
 import { trueTime } from '../../../platform/time/true-time.ts';
 import { site } from '../../../route.ts';
@@ -276,12 +276,17 @@ export class TaughtLesson {
     if (isLeading !== (this.#runner !== null)) {
       this.#runner?.stop();
       this.#heard = null;
-      const liveLeader = () => (this.#liveWatch === 'loading' ? null : (this.#liveWatch?.leader ?? null));
+      const liveLeader = () => this.#liveLeader();
       this.#runner = isLeading ? new LeadRunner(this.#room, this.labWatch, liveLeader, () => this.#onStatus()) : null;
       this.#runner?.dispatch({ type: 'refresh' });
     }
     this.#options.onChange();
     for (const resolve of this.#statusListeners.splice(0)) resolve();
+  }
+
+  #liveLeader(): NodeId | null {
+    const live = liveOf(this.#room.observer.roomState.lesson);
+    return live === null || this.#liveWatch === 'loading' ? null : (this.#liveWatch?.leaderOf(live) ?? null);
   }
 
   #onStatus(): void {

@@ -96,7 +96,9 @@ function electorateOf({ standingOf, now }: LiveFacts, ids: readonly NodeId[]): E
   const [inForce] = (confirmed.length > 0 ? confirmed : voices).toSorted((a, b) => b.epoch - a.epoch);
   if (inForce === undefined) return null;
   const { epoch, voterCount } = inForce;
-  const presentCount = Math.min(voterCount, voices.filter(({ role }) => role !== 'learner').length);
+  // A learner of an earlier configuration may be about to hear that it votes.
+  const mayVote = (voice: Voice) => voice.role !== 'learner' || voice.epoch < epoch;
+  const presentCount = Math.min(voterCount, voices.filter(mayVote).length);
   return { voices, epoch, voterCount, quorum: majorityOf(voterCount), presentCount };
 }
 
@@ -128,7 +130,7 @@ function campsIn({ voices, voterCount, quorum, presentCount }: Electorate, silen
 /** A leader with a quorum, then a candidate that can get one, then an old leader, and last a candidate that can't. */
 const rankOf = ({ role, tone }: Camp) => (role === 'candidate' ? (tone === 'bad' ? 3 : 1) : role === 'leader' ? 0 : 2);
 
-const byImportance = (a: Camp, b: Camp) => rankOf(a) - rankOf(b) || b.count - a.count || b.term - a.term;
+const byImportance = (a: Camp, b: Camp) => rankOf(a) - rankOf(b) || b.term - a.term || b.count - a.count;
 
 function raceIn(electorate: Electorate, camps: readonly Camp[]): Race {
   const { voices, presentCount, quorum } = electorate;

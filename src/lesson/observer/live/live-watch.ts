@@ -161,8 +161,8 @@ export class LiveWatch {
   }
 
   /** The node that has last won an election. */
-  get leader(): NodeId | null {
-    return this.#winners.at(-1)?.id ?? null;
+  leaderOf({ election }: LiveClass): NodeId | null {
+    return this.#winners.findLast(({ lineage }) => lineage === election.lineage)?.id ?? null;
   }
 
   #addLeader({ node: id, at }: Annotation, { lineage, epoch, term }: Standing): void {

@@ -100,7 +100,8 @@ export class GridRaft implements Protocol<GridRaftMessage> {
     if (this.#election === null) return null;
     const { configuration, term, votedFor, log } = this.#stored;
     const leader = this.#leader;
-    const campaign = leader === null && this.#run?.campaign?.term === term ? this.#run.campaign : null;
+    const isCampaigning = leader === null && votedFor === this.#host.self;
+    const campaign = isCampaigning && this.#run?.campaign?.term === term ? this.#run.campaign : null;
     const followed = leader ?? votedFor;
     return {
       lineage: configuration.lineage,

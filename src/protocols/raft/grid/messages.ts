@@ -31,7 +31,8 @@ export type Configuration = v.InferOutput<typeof configurationSchema>;
 const MAX_COMMAND_LENGTH = 1_000;
 
 const entrySchema = v.object({
-  term: count,
+  /** Raft takes 0 for the term of an entry that isn't there. */
+  term: v.pipe(count, v.minValue(1)),
   command: v.object({
     client: nodeIdSchema,
     number: count,

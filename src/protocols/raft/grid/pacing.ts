@@ -23,6 +23,9 @@ const RAFT_JITTER_MS: Milliseconds = 600;
 
 const MIN_HEARTBEAT_MS: Milliseconds = 500;
 
+/** Raft's clock moves on by this much from one hold to the next. Otherwise, timers that it never cancels would pile up. */
+const TICK_MS: Milliseconds = 10;
+
 export interface Pace {
   /** What a leader waits after each request. Heartbeats follow each other, so several are on their way at once. */
   readonly heartbeatMs: Milliseconds;
@@ -59,12 +62,13 @@ export class RaftClock {
   #lastReading: Milliseconds = 0;
   /** It reads `#heldAt` until the node's own clock reaches `#heldUntil`, and runs on from there. */
   #heldAt: Milliseconds = 0;
+  #heldSince: Milliseconds;
   #heldUntil: Milliseconds;
   #cancelWake: Cancel = () => {};
 
   constructor(host: Pick<Host<never>, 'after' | 'monotonic'>) {
     this.#host = host;
-    this.#heldUntil = host.monotonic();
+    this.#heldSince = this.#heldUntil = host.monotonic();
   }
 
   now(): Milliseconds {
@@ -78,10 +82,11 @@ export class RaftClock {
     return dueAt === Infinity ? null : Math.max(0, dueAt - this.#host.monotonic());
   }
 
-  /** Stands still for this long from now on, in place of any earlier hold. Time that Raft hasn't seen yet doesn't count. */
+  /** Stands still for this long from now on, in place of any earlier hold. Time that Raft hasn't seen yet hardly counts. */
   hold(forMs: Milliseconds): void {
-    this.#heldAt = this.#lastReading;
-    this.#heldUntil = this.#host.monotonic() + forMs;
+    const now = this.#host.monotonic();
+    this.#heldAt = this.#lastReading += Math.min(TICK_MS, now - this.#heldSince);
+    [this.#heldSince, this.#heldUntil] = [now, now + forMs];
     this.#wakeLater();
   }
 

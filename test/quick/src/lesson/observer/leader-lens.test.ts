@@ -74,3 +74,17 @@ test('the lens says why the same leader has a higher term', () => {
     ).note;
   expect([noteAfter(0), noteAfter(1)]).toEqual(['elected again', 'voters changed']);
 });
+
+test('learners who are about to hear of their vote aren’t taken for sleepers', () => {
+  const learner = () => ({ role: 'learner', voterCount: 2 }) as const;
+  expect(lensOf([[{ epoch: 1 }, { epoch: 1 }, learner(), learner(), learner()]]).sentence).not.toMatch('Nobody');
+});
+
+test('of two leaders who are cut off, the lens names the later one', () => {
+  const first = [
+    { role: 'leader', leader: A, term: 1, voterCount: 7 },
+    { leader: A, term: 1, voterCount: 7 },
+  ] as const;
+  const rest = Array.from({ length: 4 }, () => ({ voterCount: 7 }));
+  expect(lensOf([[...first], [{ role: 'leader', voterCount: 7 }], rest]).sentence).toMatch('cut off C, the leader');
+});

@@ -75,7 +75,7 @@ function lineWithLiar() {
 test.each([0, 1, 50])('GRID-5 a voter’s floods are charged by their bytes, with %i entries in each', (entryCount) => {
   const { ids, costOf, floodOf } = lineWithLiar();
   const command = { client: ids[0]!, number: 0, does: 'put', key: 'configuration', value: 'x'.repeat(1_000) } as const;
-  const entries = Array.from({ length: entryCount }, () => ({ term: 0, command }));
+  const entries = Array.from({ length: entryCount }, () => ({ term: 1, command }));
   const question: Question = { type: 'append', body: { term: 0, prevIndex: 0, prevTerm: 0, entries, commit: 0 } };
 
   const { count, bytes } = costOf(Array.from({ length: 20 }, () => floodOf(Array(2).fill({ question, to: [] }))));
@@ -93,4 +93,28 @@ test('GRID-5 a node passes on no more replies than floods have asked for', () =>
     proof: new Uint8Array(16),
   };
   expect(costOf(Array(100).fill(reply)).count).toBe(0);
+});
+
+test('a forged entry of term 0 is refused, because Raft would commit it without having stored it', () => {
+  const { ids, costOf, floodOf } = lineWithLiar();
+  const command = { client: ids[0]!, number: 0, does: 'put', key: 'configuration', value: '' } as const;
+  const body = { term: 1, prevIndex: 0, prevTerm: 0, entries: [{ term: 0, command }], commit: 1 };
+  expect(costOf([floodOf([{ question: { type: 'append', body }, to: [1] }])]).count).toBe(0);
+});
+
+test('a Raft that never cancels its timers has few of them under way, however long its leader lives', () => {
+  const grid = new GridCluster({ nodes: 2 });
+  const follower = 1 - grid.leaderAmong();
+  let [setCount, firedCount] = [0, 0];
+  step(grid.cluster, follower, (raft) =>
+    raft.useRaft((host) => ({
+      append(_leader, { term }, answer) {
+        setCount += 1;
+        host.after(600, () => (firedCount += 1));
+        answer({ term, yes: true });
+      },
+    })),
+  );
+  grid.cluster.time.runFor(200_000);
+  expect([setCount > 200, setCount - firedCount]).toEqual([true, expect.toSatisfy((count) => count <= 61)]);
 });

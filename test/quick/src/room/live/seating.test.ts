@@ -95,3 +95,13 @@ test('the wall behind a seat leaves it on the smaller of two sides', () => {
     }
   }
 });
+
+test('in a hall, the wall behind a voter cuts off a third of the voters at most, wherever the learners sit', () => {
+  const seats = seatsOf(100);
+  for (let seat = 0; seat < 31; seat++) {
+    const cuts = wallBehind(seat, 100, (each) => each < 31);
+    const sides = partitionsOf({ seats, links: linksOf({ seats, cuts, slow: [], unplugged: [], otherCuts: [] }) });
+    const own = sides.find((side) => side.includes(seats[seat]!.id))!;
+    expect(seats.slice(0, 31).filter(({ id }) => own.includes(id)).length, `seat ${seat}`).toBeLessThanOrEqual(10);
+  }
+});
