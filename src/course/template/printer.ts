@@ -32,7 +32,13 @@ export default defineLab({
   group: { size: 3 },
 
   messages: { request: { body: { time: v.number() } }, ok: { body: {} } },
-  reports: { asked: v.number(), defers: v.array(nodeId), yields: nodeId, printing: v.boolean(), done: v.boolean() },
+  reports: {
+    asked: v.number(),
+    defers: v.pipe(v.array(nodeId), v.nonEmpty()),
+    yields: nodeId,
+    printing: v.boolean(),
+    done: v.boolean(),
+  },
   choices: {
     want: choice<string>({ prompt: 'Press when you want the printer.' }),
     finish: choice<string>({ prompt: 'You have the printer.' }),

@@ -181,8 +181,10 @@ export function causalStory(played: PlayedGroup, topic: Topic, fits: (parts: rea
   const past = pastOfKept();
   if (past.length <= MAX_PARTS && fits(drawnInOrder([...kept, ...past]))) for (const part of past) kept.add(part);
   follow(messages.filter(({ to, arrivesAt }) => witnesses.includes(to) && arrivesAt === null));
-  // What the story's messages did to those who got them.
-  follow(moments.filter(({ cause }) => cause !== null && kept.has(cause) && isDrawn(cause)));
+  // What the story's messages did to those who got them, unless that would be a request without its arrows.
+  const sendsMore = ({ id, cause }: Moment) =>
+    messages.some((each) => each.from === id && each.cause === cause && isDrawn(each) && !kept.has(each));
+  follow(moments.filter((each) => each.cause && kept.has(each.cause) && isDrawn(each.cause) && !sendsMore(each)));
   return {
     parts: drawnInOrder(kept),
     leftOut: pastOfKept().filter((part) => !kept.has(part)),

@@ -43,7 +43,7 @@ export interface LabDefinition<T extends LabTypes> extends LabProtocol<T> {
   readonly steps: BySettings<T, readonly ScriptStep<T>[]>;
   /**
    * Faults on a group's links. They're worked out again whenever a node reports something. A link with `hold: true`
-   * keeps its messages until the rule is gone, and then delivers them in order. That stages a race without any loss.
+   * keeps up to 256 messages until the rule is gone, and then delivers them in order. That stages a race without loss.
    * @param classIds the players of all groups
    */
   readonly links?: (

@@ -4,7 +4,7 @@ import { say, textOf, type Words, who } from '../../room/slides/words.ts';
 import { latestOfEachNode, type Moment, momentsOf, type PlayedGroup, type Topic } from './causal-story.ts';
 import { inRows, ownLinesOf, revealedActor } from './default-look.ts';
 import type { Facts, Imagine, Telling } from './facts.ts';
-import type { Report, Seen } from './history.ts';
+import { groupAfter, type Report, type Seen } from './history.ts';
 import type { DefinedLab } from './kinds.ts';
 import type { PlayerGroup } from './players.ts';
 import { fieldsReadBy, holdsIn, type Property } from './property.ts';
@@ -128,7 +128,9 @@ function tell(lab: Lab, facts: RoundFacts, imagine: Imagine<AnyLabTypes>): Slide
     const otherStory = storyOf(contrast);
     const at = otherStory.placeOf(contrast.differsFrom);
     const withCut = (picture: TimePicture): TimePicture =>
-      at > 0 ? { ...picture, cut: { label: ['same until here'], at: picture.lanes.map(() => at) } } : picture;
+      at > 0 && contrast.differsFrom < Infinity
+        ? { ...picture, cut: { label: ['same until here'], at: picture.lanes.map(() => at) } }
+        : picture;
     const decision = otherStory.moments.find((moment) => moment.did !== null && moment.at >= contrast.differsFrom);
     if (decision && decision !== otherStory.moments.at(-1))
       slides.push({
@@ -191,12 +193,7 @@ function upTo(example: Example, last: Report<AnyLabTypes>): Example {
   const messages = played.messages.filter(({ from, sentAt }) =>
     from === last.id ? sentAt < last.at : sentAt <= last.at,
   );
-  const soFar = group.map((self) => {
-    const own = reports.filter(({ id }) => id === self.id);
-    const reportedAt = Object.fromEntries(own.flatMap(({ at, fields }) => fields.map((field) => [field, at])));
-    return { ...self, reported: own.at(-1)?.reported ?? {}, reportedAt };
-  });
-  return { ...example, played: { ...played, reports, messages }, group: soFar as unknown as Group };
+  return { ...example, played: { ...played, reports, messages }, group: groupAfter(group, reports) };
 }
 
 /**
@@ -234,7 +231,8 @@ function contrastTo(
 ): (Example & { readonly title: string; readonly differsFrom: Milliseconds }) | null {
   const { ids } = example.played;
   const group = seen.groups.find(([first]) => first.group === ids)!;
-  const sameAs = { group, settings: seen.settings, history: seen.historyOf(group) };
+  const { played: history } = exampleOf(lab, seen, group);
+  const sameAs = { group, settings: seen.settings, history };
   const defaults = defaultSettings(lab);
   for (const [text, changes] of Object.entries({ ...lab.variants, 'The lab has its usual settings': {} })) {
     const settings = { ...defaults, ...changes };
@@ -242,10 +240,7 @@ function contrastTo(
     if (!same || JSON.stringify(settings) === JSON.stringify({ ...defaults, ...seen.settings })) continue;
     const other = imagine({ group: ids, settings, sameAs });
     if (!other || holdsIn(same, other.groups[0]) === !example.breach) continue;
-    const differsFrom = firstDifference(
-      exampleOf(lab, other, other.groups[0]).played,
-      exampleOf(lab, seen, group).played,
-    );
+    const differsFrom = firstDifference(exampleOf(lab, other, other.groups[0]).played, history);
     return { ...exampleOf(lab, other, other.groups[0], same), title: inLowerCase(text), differsFrom };
   }
   return null;
@@ -265,18 +260,21 @@ function firstDifference(imagined: PlayedGroup, real: PlayedGroup): Milliseconds
   return Math.min(...times);
 }
 
-/** The events that come in a fixed order: each node's moments, and each link's departures and arrivals. */
+/** The events that come in a fixed order: each node's moments and arrivals, and each link's departures. */
 function streamsOf(played: PlayedGroup): { readonly at: Milliseconds; readonly what: unknown }[][] {
   const [{ ids, messages }, moments] = [played, momentsOf(played)];
   return ids.flatMap((self) => [
     moments.flatMap(({ id, at, thing, did }) => (id === self ? { at, what: [thing, did] } : [])),
-    ...ids.flatMap((receiver) => {
-      const sent = messages.filter(({ from, to }) => from === self && to === receiver);
-      return [
-        sent.map(({ type, body, sentAt }) => ({ at: sentAt, what: [type, body] })),
-        sent.flatMap(({ type, body, arrivesAt }) => (arrivesAt === null ? [] : { at: arrivesAt, what: [type, body] })),
-      ];
-    }),
+    messages
+      .flatMap(({ from, to, type, body, arrivesAt: at }) =>
+        to === self && at !== null ? { at, what: [from, type, body] } : [],
+      )
+      .sort((a, b) => a.at - b.at),
+    ...ids.map((receiver) =>
+      messages.flatMap(({ from, to, type, body, sentAt: at }) =>
+        from === self && to === receiver ? { at, what: [type, body] } : [],
+      ),
+    ),
   ]);
 }
 

@@ -89,4 +89,13 @@ export interface Seen<T extends LabTypes> {
   readonly run?: Timeline | undefined;
 }
 
+/** The players as they were after these reports. */
+export function groupAfter<T extends LabTypes>(group: PlayerGroup<T>, reports: readonly Report<T>[]): PlayerGroup<T> {
+  return group.map((self) => {
+    const own = reports.filter(({ id }) => id === self.id);
+    const reportedAt = Object.fromEntries(own.flatMap(({ at, fields }) => fields.map((field) => [field, at])));
+    return { ...self, reported: own.at(-1)?.reported ?? {}, reportedAt };
+  }) as unknown as PlayerGroup<T>;
+}
+
 export const NO_HISTORY = { messages: [], reports: [], choices: [], starts: [] } as const;

@@ -45,7 +45,8 @@ const GAP_PX = 6;
 const SIGN_PX = 36;
 /** Two bars that overlap do so by this much at least. */
 const OVERLAP_PX = 40;
-const MAX_DISK_WAIT_MS: Milliseconds = 200;
+/** A busy phone's disk can take this long. */
+const MAX_DISK_WAIT_MS: Milliseconds = 1000;
 /** Through this many messages that aren't drawn, a cause still decides the order of events. */
 const MAX_HIDDEN_CAUSES = 10;
 /** Only a page knows the names, so this one stands for them. */
@@ -75,11 +76,11 @@ type Event = { readonly id: NodeId; readonly at: Milliseconds } & (
   | { readonly kind: 'leaves' | 'arrives'; readonly message: Sent }
 );
 
+const isCrash = (event: Event): boolean => event.kind === 'moment' && event.moment.field === CRASHED;
+
 /** In one step, a node is drawn as getting a message, ending what lasted, reporting, sending, and crashing last. */
 const rankOf = (event: Event): number =>
-  event.kind === 'moment' && event.moment.field === CRASHED
-    ? 4
-    : ['arrives', 'end', 'moment', 'leaves'].indexOf(event.kind);
+  isCrash(event) ? 4 : ['arrives', 'end', 'moment', 'leaves'].indexOf(event.kind);
 
 /** By time, but never before a cause: clocks differ, so a report can seem earlier than the message that led to it. */
 function eventsInOrder(parts: readonly Part[], { ids, reports }: PlayedGroup): Event[] {
@@ -96,6 +97,16 @@ function eventsInOrder(parts: readonly Part[], { ids, reports }: PlayedGroup): E
   // Nodes begin a round at slightly different times, which is no part of any story.
   const isInitial = (moment: Moment) =>
     !moment.cause && !moment.did && moment.until === undefined && moments.find(({ id }) => id === moment.id) === moment;
+  /** A link that lets go delivers several messages in one instant. The reports say in which order their steps ran. */
+  function stepOf(event: Event): number {
+    if (event.kind === 'arrives') return reports.findIndex(({ cause }) => cause === event.message);
+    const { cause = null } = 'moment' in event ? event.moment : event.message;
+    const index = reports.findIndex(
+      (report) =>
+        report.id === event.id && report.at === event.at && (event.kind === 'end' || (report.cause ?? null) === cause),
+    );
+    return index < 0 || isCrash(event) ? reports.length : index;
+  }
   const receiverOf = (event: Event) => (event.kind === 'leaves' ? ids.indexOf(event.message.to) : 0);
   const byTime = parts
     .flatMap((part): Event[] => {
@@ -109,7 +120,9 @@ function eventsInOrder(parts: readonly Part[], { ids, reports }: PlayedGroup): E
         ? [leaves]
         : [leaves, { kind: 'arrives', message: part, id: part.to, at: part.arrivesAt }];
     })
-    .sort((a, b) => (a.at === b.at ? rankOf(a) - rankOf(b) || receiverOf(a) - receiverOf(b) : a.at - b.at));
+    .sort((a, b) =>
+      a.at === b.at ? stepOf(a) - stepOf(b) || rankOf(a) - rankOf(b) || receiverOf(a) - receiverOf(b) : a.at - b.at,
+    );
   const find = (kind: Event['kind'], part: Part) =>
     byTime.find((event) => event.kind === kind && ('moment' in event ? event.moment : event.message) === part);
   const predecessorOf = (event: Event) => {
@@ -206,7 +219,8 @@ function layOut(
       const fate = arrivesAt === null && { fate: isHeld ? ('flying' as const) : ('lost' as const) };
       arrows.set(event.message, { from, to, carries, at, arrivesAt: at + runPx, ...fate });
       freeFrom.set(from, at + 4 * GAP_PX);
-    } else if (event.kind === 'arrives') {
+    } else if (event.kind === 'arrives' && arrows.has(event.message)) {
+      // Only forged causes can put an arrival before its departure.
       const arrow = arrows.get(event.message)!;
       // It points at what it has caused. Otherwise it may end in a span, which is where its node was at that time.
       const isCause = parts.some(
@@ -266,7 +280,7 @@ function layOut(
             ...(roles.has(id) ? [{ thing: roles.get(id)!, from: 0, to: rolesPx - 2 * GAP_PX }] : []),
             ...spansOf(id),
           ],
-          ...(ownGaps.length > 0 && { gaps: ownGaps }),
+          ...(ownGaps.length > 0 && { gaps: ownGaps.slice(0, 2 * MAX_MOMENTS_PER_LANE) }),
         };
       }),
       arrows: sent.map(([, arrow]) => arrow),

@@ -293,7 +293,7 @@ export function drawTimeline(
   });
   const isDrawn = drawnIn(story);
   const arrows = story.messages.flatMap((message) => {
-    if (!isDrawn(message)) return [];
+    if (!isDrawn(message) || message.isHeld) return [];
     const { sentAt, arrivesAt } = message;
     // If a node lost several messages at the same time, one arrow is enough, except in a simulated round, where a
     // student may select each.

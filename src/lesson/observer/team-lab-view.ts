@@ -54,7 +54,12 @@ export interface TeamLabInput {
 /** A message stays in a team's picture for this long, so that a class can read it. */
 const MESSAGE_SHOWN_MS: Milliseconds = 3_000;
 
-function recentMessages(lab: TeamLab, { trace, now }: NonNullable<TeamLabInput['traffic']>) {
+function recentMessages(
+  lab: TeamLab,
+  { trace, now }: NonNullable<TeamLabInput['traffic']>,
+  links: TeamLabInput['activity']['links'],
+) {
+  const isHeld = (from: NodeId, to: NodeId) => links.some((link) => link.hold && link.from === from && link.to === to);
   return trace
     .flightsDuring(now - MESSAGE_SHOWN_MS, now)
     .filter(({ protocol }) => protocol === lab.name)
@@ -63,7 +68,12 @@ function recentMessages(lab: TeamLab, { trace, now }: NonNullable<TeamLabInput['
       from,
       to,
       type,
-      fate: (arrivesAt ?? givenUpAt) > now ? ('flying' as const) : arrivesAt === null ? ('lost' as const) : undefined,
+      fate:
+        isHeld(from, to) || (arrivesAt ?? givenUpAt) > now
+          ? ('flying' as const)
+          : arrivesAt === null
+            ? ('lost' as const)
+            : undefined,
       // Only the few that are drawn are parsed.
       get body() {
         return recordedBody(lab, type, send.detail?.[BODY]);
@@ -118,7 +128,7 @@ export function teamLabView({
   const pictures = activity.question ? lab.look : undefined;
   let messages: ReturnType<typeof recentMessages> | undefined;
   const drawPicture = (group: PlayerGroup<AnyLabTypes>) => {
-    messages ??= traffic ? recentMessages(lab, traffic) : [];
+    messages ??= traffic ? recentMessages(lab, traffic, activity.links) : [];
     const sent = messages.filter(({ from }) => group[0].group.includes(from));
     return pictures ? withUnplugged(teamPicture(pictures, group, activity.settings, sent), isUnplugged) : null;
   };

@@ -72,6 +72,9 @@ const NAMES =
 /** A step that takes longer than this is assumed never to end. The tests hold every lab to it. */
 const MAX_STEP_MS: Milliseconds = 180_000;
 
+/** A round that repeats a class's choices gets as much longer as those took, up to this. */
+const MAX_PONDERING_MS: Milliseconds = 1_200_000;
+
 /**
  * How often the script is checked for progress, and how soon an order (to crash, pause or choose) is retried if its
  * node couldn't take it.
@@ -433,7 +436,9 @@ export class SimulatedActivity {
   /** Returns the label of the step that never ended. Null if all did, or if everybody has left. */
   #runScript(): string | null {
     const { time } = this.cluster;
-    let stuckDeadline = time.now() + MAX_STEP_MS;
+    const wakeUpsMs = Object.values(this.#conditions.circumstances?.nodes ?? {}).flatMap((node) => node.wakeUpsMs);
+    const maxStepMs = MAX_STEP_MS + Math.min(Math.max(0, ...wakeUpsMs), MAX_PONDERING_MS);
+    let stuckDeadline = time.now() + maxStepMs;
     const recordedEnd = time.now() + (this.#conditions.recorded?.durationMs ?? 0);
     const pollMs = this.#conditions.circumstances ? PROMPT_POLL_MS : POLL_EVERY_MS;
     let lastSituation = '';
@@ -446,7 +451,7 @@ export class SimulatedActivity {
       lastSituation = situation;
       if (isOver && time.now() >= recordedEnd) return null;
       if (this.#progress.step > step) {
-        stuckDeadline = time.now() + MAX_STEP_MS;
+        stuckDeadline = time.now() + maxStepMs;
         continue;
       }
       if (time.now() >= stuckDeadline) return scriptOf(this.#lab, this.#settings)[step]!.label;

@@ -1,14 +1,20 @@
 import * as v from 'valibot';
+import { CUE } from '../../lesson/lab-kit/choice.ts';
 import type { Imagine, World } from '../../lesson/lab-kit/facts.ts';
+import { groupAfter, type MadeChoice } from '../../lesson/lab-kit/history.ts';
 import type { TeamLab } from '../../lesson/lab-kit/kinds.ts';
 import type { PlayerGroups } from '../../lesson/lab-kit/players.ts';
 import type { AnyLabTypes } from '../../lesson/lab-kit/protocol.ts';
 import { Random } from '../../node/runtime/random.ts';
-import type { Json } from '../../node/vocabulary.ts';
+import type { Json, Milliseconds } from '../../node/vocabulary.ts';
+import type { ChoiceTime } from '../../room/protocol-options.ts';
 import { playRound } from '../rounds/lab-round.ts';
 import type { Circumstances, RecordedJourney } from '../rounds/recorded-round.ts';
 
 type SameAs = NonNullable<World<AnyLabTypes>['sameAs']>;
+
+/** One step of a busy phone may take this long. */
+const STEP_MS: Milliseconds = 40;
 
 /** Plays the worlds of a lab's dashed panels: the same students and the same protocol, with one thing changed. */
 export const imagineIn =
@@ -46,27 +52,48 @@ function secretsOf(lab: TeamLab, { group, settings: before }: SameAs, settings: 
   return areKept ? group.map(({ secret }) => secret) : undefined;
 }
 
-/** What chance and people decided. Messages take as long as they did, unless the new settings change the links. */
-function circumstancesOf(lab: TeamLab, { group, settings: before, history }: SameAs, settings: object): Circumstances {
-  const { group: ids } = group[0];
-  const beganAt = Math.min(...history.starts.map(({ at }) => at));
-  const unreported = group.map((self) => ({ ...self, reported: {}, reportedAt: {} })) as unknown as SameAs['group'];
-  const linksWith = (chosen: object) => [unreported, group].map((players) => lab.links?.(players, chosen, ids));
+/** What chance and people decided. */
+function circumstancesOf(lab: TeamLab, sameAs: SameAs, settings: object): Circumstances {
+  const { starts, choices, reports } = sameAs.history;
+  const beganAt = Math.min(...starts.map(({ at }) => at));
+  const nodes = starts.map(({ id, at, seed }) => {
+    const own = choices.filter((each) => each.id === id && each.question !== CUE);
+    // Each choice is due a little early, and then waits for the very moment at which it first showed.
+    const wakeUpsMs = own.map(({ at: chosenAt }) => {
+      const shown = reports.find((each) => each.id === id && each.at >= chosenAt && each.at < chosenAt + STEP_MS);
+      return (shown?.at ?? chosenAt) - beganAt;
+    });
+    const incarnation = { seed, choices: own.flatMap((each) => plannedChoiceOf(lab, each)), startMs: at - beganAt };
+    return [id, { incarnations: [incarnation], wakeUpsMs, failures: [] }] as const;
+  });
+  const journeys = hasSameLinks(lab, sameAs, settings) ? journeysOf(lab, sameAs, beganAt) : {};
+  return { groups: [sameAs.group[0].group], nodes: Object.fromEntries(nodes), journeys };
+}
+
+/** Empty for a choice that no honest node has reported. */
+function plannedChoiceOf(lab: TeamLab, { question, choice, afterMs, isByNode }: MadeChoice) {
+  const { success, output } = v.safeParse(v.pipe(v.string(), v.parseJson()), choice);
+  if (!success || !(afterMs >= 0 && afterMs < Infinity)) return [];
+  const choiceTime: ChoiceTime = lab.choices[question]?.countdown === 'fixed' ? 'usual' : 'unlimited';
+  return { question, choice: output as Json, afterMs: Math.max(0, afterMs - STEP_MS), isByNode, choiceTime };
+}
+
+/** Whether the new settings would have put the same faults on the links all through the round. */
+function hasSameLinks(lab: TeamLab, { group, settings: before, history: { reports } }: SameAs, settings: object) {
+  const states = Array.from({ length: reports.length + 1 }, (_, count) => groupAfter(group, reports.slice(0, count)));
+  const linksWith = (chosen: object) => states.map((players) => lab.links?.(players, chosen, group[0].group));
+  return isSameFor(linksWith, before, settings);
+}
+
+function journeysOf(lab: TeamLab, { history: { messages } }: SameAs, beganAt: Milliseconds) {
   const journeys: { [link: string]: RecordedJourney[] } = {};
-  for (const { from, to, sentAt, arrivesAt, isHeld } of isSameFor(linksWith, before, settings) ? history.messages : [])
+  for (const { from, to, sentAt, arrivesAt, isHeld } of messages)
     (journeys[`${from} ${to} ${lab.name}`] ??= []).push({
       sentAt: sentAt - beganAt,
       arrivesAt: isHeld ? sentAt - beganAt : arrivesAt && arrivesAt - beganAt,
     });
-  const nodes = history.starts.map(({ id, at, seed }) => {
-    const choices = history.choices.flatMap(({ id: chooser, question, choice, afterMs, isByNode }) => {
-      const { success, output } = v.safeParse(v.pipe(v.string(), v.parseJson()), choice);
-      const isValid = success && afterMs >= 0 && afterMs < Infinity;
-      return chooser === id && isValid ? { question, choice: output as Json, afterMs, isByNode } : [];
-    });
-    // A student presses at the same moment, although the node may ask a little sooner than it did.
-    const wakeUpsMs = history.choices.flatMap((choice) => (choice.id === id ? choice.at - beganAt : []));
-    return [id, { incarnations: [{ seed, choices, startMs: at - beganAt }], wakeUpsMs, failures: [] }] as const;
-  });
-  return { groups: [ids], nodes: Object.fromEntries(nodes), journeys };
+  // A reliable link's last messages may just have been on their way when the round ended.
+  if (lab.lane !== 'datagram')
+    for (const sent of Object.values(journeys)) while (sent.at(-1)?.arrivesAt === null) sent.pop();
+  return journeys;
 }

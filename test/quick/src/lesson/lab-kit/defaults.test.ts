@@ -9,13 +9,14 @@ import type { AnyLabTypes } from '#src/lesson/lab-kit/protocol.ts';
 import { defaultSettings, markedRight } from '#src/lesson/lab-kit/question.ts';
 import { factsOf } from '#src/lesson/lab-kit/telling.ts';
 import type { Node } from '#src/node/runtime/node.ts';
+import { Random } from '#src/node/runtime/random.ts';
 import type { Slide, StagePicture, TimePicture } from '#src/room/slides/slide.ts';
 import { textOf, type Words } from '#src/room/slides/words.ts';
 import { courseLab } from '../../../../support/simulated/course-lab.ts';
 import { tellRound } from '../../../../support/simulated/told-rounds.ts';
 import type { PlayerGroup } from '#src/lesson/lab-kit/players.ts';
 import { defineLabWith, defineLab } from '#src/lesson/lab-kit/define-lab.ts';
-import { choice } from '#src/lesson/lab-kit/choice.ts';
+import { choice, pickRandom } from '#src/lesson/lab-kit/choice.ts';
 import {
   annotationsOf,
   at,
@@ -51,6 +52,15 @@ function inWords({ says, panels }: Slide, { groups }: Seen<AnyLabTypes>): string
       .map(([, each]) => each);
   return [text(says), ...lanes.map((lane) => `${nameOf(lane.actor.id)}: ${laneText(lane).join(', ')}`)];
 }
+
+type History = ReturnType<Seen<AnyLabTypes>['historyOf']>;
+
+const withHistory =
+  (changesTo: (history: History) => Partial<History>) =>
+  (seen: Seen<AnyLabTypes>): Seen<AnyLabTypes> => ({
+    ...seen,
+    historyOf: (group) => ({ ...seen.historyOf(group), ...changesTo(seen.historyOf(group)) }),
+  });
 
 const conclusionIn = (slides: readonly Slide[]) => slides.find(({ panels }) => panels[0]?.verdict?.tone)!;
 
@@ -112,6 +122,47 @@ test('held requests cross without a loss, and bars overlap only if two have prin
   expect([real!.leftOutCount, real!.arrows.filter(({ fate }) => fate)]).toEqual([undefined, []]);
 });
 
+test('a node that gets two held messages in one instant is drawn as handling one after the other', () => {
+  for (const seed of [1, 2, 3, 4]) {
+    const { slides } = tellRound(printer, { nodes: 3, seed, changes: { tie: 'lower id wins' } }).teams[0]!;
+    const { lanes, arrows } = slides.findLast(({ panels }) => panels[0]!.isImagined)!.panels[0]!.picture as TimePicture;
+    const sentWhilePrinting = lanes.flatMap(({ actor, spans }) =>
+      arrows.filter(
+        ({ from, at }) =>
+          from === actor.id && spans.some((span) => span.thing.tone === 'pink' && span.from < at && at < span.to),
+      ),
+    );
+    expect(sentWhilePrinting).toEqual([]);
+  }
+});
+
+test('a class that takes minutes over its choices still gets its ‘What if’', () => {
+  const altered = withHistory(({ choices }) => ({
+    choices: choices.map((each) =>
+      each.question === 'want' ? { ...each, afterMs: each.afterMs + 240_000, at: each.at + 240_000 } : each,
+    ),
+  }));
+  const { slides } = tellRound(printer, { nodes: 3, seed: 1, altered }).teams[0]!;
+  expect(slides.some(({ panels }) => panels[0]!.isImagined)).toBe(true);
+});
+
+test('reports with forged causes and times still make slides', () => {
+  for (let seed = 0; seed < 20; seed++) {
+    const { next } = new Random(`${seed}`);
+    const altered = withHistory(({ reports, messages }) => ({
+      reports: reports.map((each) => ({
+        ...each,
+        at: each.at * next(),
+        cause: pickRandom(
+          messages.filter(({ to }) => to === each.id),
+          next,
+        ),
+      })),
+    }));
+    expect(tellRound(printer, { nodes: 3, seed: 1, altered }).teams[0]!.slides).not.toEqual([]);
+  }
+});
+
 test('a ‘What if’ is the same round until the first decision that differs, and begins with that', () => {
   for (const seed of [1, 2, 4]) {
     const { slides, seen } = tellRound(printer, { nodes: 3, seed }).teams[0]!;
@@ -154,13 +205,9 @@ test('a story has a message that its receiver kept until its student pressed a b
 });
 
 test('a report that seems earlier than its cause is still drawn after it', () => {
-  const altered = (seen: Seen<AnyLabTypes>): Seen<AnyLabTypes> => ({
-    ...seen,
-    historyOf(group) {
-      const history = seen.historyOf(group);
-      return { ...history, reports: history.reports.map((each) => ({ ...each, at: each.at - (each.cause ? 40 : 0) })) };
-    },
-  });
+  const altered = withHistory(({ reports }) => ({
+    reports: reports.map((each) => ({ ...each, at: each.at - (each.cause ? 40 : 0) })),
+  }));
   const { slides } = tellRound(passItOn, { nodes: 4, seed: 1, changes: { relaying: 'never' }, altered }).teams[0]!;
   const { lanes, arrows } = conclusionIn(slides).panels[0]!.picture as TimePicture;
   const [news] = arrows;
@@ -175,13 +222,9 @@ test('a node that floods its round with reports costs the teacher’s page no mo
     slides: undefined as never,
     look: { reports: { paid: lookAtPaid } },
   });
-  const altered = (seen: Seen<AnyLabTypes>): Seen<AnyLabTypes> => ({
-    ...seen,
-    historyOf(group) {
-      const history = seen.historyOf(group);
-      const payment = history.reports.find(({ fields }) => fields.includes('paid'))!;
-      return { ...history, reports: [...history.reports, ...Array.from({ length: 5_000 }, () => ({ ...payment }))] };
-    },
+  const altered = withHistory(({ reports }) => {
+    const payment = reports.find(({ fields }) => fields.includes('paid'))!;
+    return { reports: [...reports, ...Array.from({ length: 5_000 }, () => ({ ...payment }))] };
   });
   const { slides } = tellRound({ ...lostUpdate, slides: watched.slides }, { nodes: 3, seed: 1, altered }).teams[0]!;
   expect(slides.at(-1)!.idea?.name).toBe('lost update');
