@@ -8,7 +8,7 @@ import { toBase64 } from '#src/node/wire/base64.ts';
 import { SHARED_THINGS } from '#src/protocols/list/things.ts';
 import { signedTextOf } from '#src/protocols/raft/grid/grid-raft.ts';
 import { GRID_RAFT } from '#src/protocols/raft/grid/standing.ts';
-import { partitionsOf, wiresOf } from '#src/room/live/seating.ts';
+import { partitionsOf } from '#src/room/live/seating.ts';
 import { testNodeId } from '../../support/node-ids.ts';
 import { add, holdAutomerge, stateOf, VirtualLiveClass } from '../../support/virtual/live-class.ts';
 import { HostileStudent } from '../../support/virtual/monkey/hostile/hostile-student.ts';
