@@ -54,7 +54,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   /** A hold of Raft's clock doesn't replace a longer one. */
   textMutant(
     inGrid('grid-hold-never-shortens', 'pacing.ts', 'caught'),
-    'this.#heldUntil = this.#host.monotonic() + forMs;',
-    'this.#heldUntil = Math.max(this.#heldUntil, this.#host.monotonic() + forMs);',
+    '[now, now + forMs]',
+    '[now, Math.max(this.#heldUntil, now + forMs)]',
   ),
 ];
