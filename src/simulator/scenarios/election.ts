@@ -21,6 +21,9 @@ const FALLING_ASLEEP_MS: Milliseconds = 2_000;
 /** For each node, ‘soon’ is this much: every voter has had several turns by then. */
 const SOON_MS_PER_NODE: Milliseconds = 5_000;
 
+/** For each node, a request may take this long to reach all others. */
+const HEARD_MS_PER_NODE: Milliseconds = 500;
+
 /** After a fault, a proposal that was under way has been decided within this time, and all have heard of a higher term. */
 const SETTLING_MS: Milliseconds = 10_000;
 
@@ -49,6 +52,16 @@ export const electionScenario: Scenario<GridRaft> = {
   liveness: ({ cluster }) => referees.get(cluster)!.lookLast(),
 };
 
+/** A time in which a partition has had the same nodes, and has been undisturbed. */
+interface Spell {
+  readonly since: Milliseconds;
+  /** When it last had a leader. */
+  ledAt: Milliseconds;
+  hadMajority: boolean;
+  /** Its highest term. `since` is null if that began before all here had this epoch. */
+  latest?: { readonly epoch: number; readonly term: number; readonly since: Milliseconds | null } | undefined;
+}
+
 const referees = new WeakMap<Cluster<GridRaft>, Referee>();
 
 /** Changes the room, and judges whether the class has a leader when it should. */
@@ -60,8 +73,8 @@ class Referee {
   #lookedAt: Milliseconds = 0;
   /** The last moment with a fault of the nemesis, a haste, or a new plug or wall. */
   #disturbedAt: Milliseconds = 0;
-  /** By partition: since when it has had the same nodes and been undisturbed, and when it last had a leader, and a majority. */
-  #spells = new Map<string, { since: Milliseconds; ledAt: Milliseconds; hadMajority: boolean }>();
+  /** By partition. */
+  #spells = new Map<string, Spell>();
   /** The leader of a class in which nothing has happened for a while, except that followers have come and gone. */
   #calmLeader: NodeId | null = null;
   /** One that fell asleep while the class wasn't calm may wake with a higher term. */
@@ -117,6 +130,7 @@ class Referee {
     );
     return [
       ...partitions.flatMap((ids) => this.#lookAtPartition(ids, now)),
+      ...partitions.flatMap((ids) => this.#lookAtTerms(ids, now)),
       ...this.#lookAtCalm(partitions, now),
       ...this.#lookAtSleepers(now),
     ];
@@ -160,6 +174,21 @@ class Referee {
     if (now - spell.ledAt <= SOON_MS_PER_NODE * this.#run.cluster.members.length) return [];
     const text = `${ids.join(' ')} have had no leader from ${spell.ledAt} to ${now} ms`;
     return [{ rule: 'a leader soon after a connected majority exists', text }];
+  }
+
+  #lookAtTerms(ids: readonly NodeId[], now: Milliseconds): Violation[] {
+    const spell = this.#spells.get(ids.join())!;
+    const standings = this.#raftsOf(ids).map(({ standing }) => standing);
+    const [epoch, ...otherEpochs] = new Set(standings.map((standing) => standing?.epoch));
+    const voters = standings.flatMap((standing) => (standing && standing.role !== 'learner' ? standing : []));
+    const term = Math.max(...voters.map((voter) => voter.term));
+    const before = spell.latest;
+    if (epoch === undefined || otherEpochs.length > 0) spell.latest = undefined;
+    else if (before?.epoch !== epoch) spell.latest = { epoch, term, since: null };
+    else if (term > before.term) spell.latest = { epoch, term, since: now };
+    const isOverdue = now - (spell.latest?.since ?? now) > HEARD_MS_PER_NODE * ids.length;
+    if (!isOverdue || voters.every((voter) => voter.term === term)) return [];
+    return [{ rule: 'a candidate is heard', text: `not all of ${ids.join(' ')} know of term ${term} at ${now} ms` }];
   }
 
   #lookAtCalm(partitions: readonly (readonly NodeId[])[], now: Milliseconds): Violation[] {

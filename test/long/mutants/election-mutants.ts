@@ -9,9 +9,9 @@ const inGrid = (name: string, file: string, withFaultsOff: Mutant['withFaultsOff
 
 /** A reader who hadn't seen the scenario chose these. Its sleepers, plugs and walls stay when faults are off. */
 export const ELECTION_MUTANTS: readonly Mutant[] = [
-  /** After a crash, a voter has its term but not its vote. */
+  /** When its Raft restarts, a voter has its term but not its vote. */
   textMutant(
-    inGrid('grid-vote-not-restored', 'grid-raft.ts', 'missed'),
+    inGrid('grid-vote-not-restored', 'grid-raft.ts', 'caught'),
     '      persisted,',
     '      persisted: { term: persisted.term, log: persisted.log },',
   ),
@@ -23,13 +23,13 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   ),
   /** A leader never commits the stop sign that an earlier one has left. */
   textMutant(
-    inGrid('grid-inherited-stop-sign-abandoned', 'grid-raft.ts', 'caught'),
+    inGrid('grid-inherited-stop-sign-abandoned', 'grid-raft.ts', 'missed'),
     'if (log.length > 0) return this.#stopSign()?.voters ?? null;',
     'if (log.length > 0) return null;',
   ),
   /** A probe waits for as many new voters as make a majority of the old ones. */
   textMutant(
-    inGrid('grid-probe-counts-old-majority', 'grid-raft.ts', 'caught'),
+    inGrid('grid-probe-counts-old-majority', 'grid-raft.ts', 'missed'),
     'majorityOf(voters.length)',
     'majorityOf(this.#stored.configuration.voters.length)',
   ),
@@ -47,7 +47,7 @@ export const ELECTION_MUTANTS: readonly Mutant[] = [
   ),
   /** A node that enters a configuration while a request waits never floods again. */
   textMutant(
-    inGrid('grid-cancelled-flush-stays-pending', 'relay.ts', 'caught'),
+    inGrid('grid-cancelled-flush-stays-pending', 'relay.ts', 'missed'),
     '[this.#queue, this.#cancelFlush] = [[], null];',
     'this.#queue = [];',
   ),
