@@ -105,7 +105,7 @@ test('netsplit sim finds Automerge, which isn’t bundled', () => {
 test('it knows its version, explains each command by its own name, and refuses others', () => {
   expect(netsplit(home, '--version').stdout).toBe(`${manifest.version}\n`);
   expect(netsplit(home, '--help').stdout).toMatch(
-    /^netsplit \[--port N\][^]*netsplit grade[^]*netsplit sim[^]*netsplit check/,
+    /^netsplit \[OPTIONS\][^]*netsplit grade[^]*netsplit sim[^]*netsplit check/,
   );
   for (const name of ['grade', 'sim', 'check', 'new-lab'])
     expect(netsplit(home, name, '--help')).toMatchObject({
