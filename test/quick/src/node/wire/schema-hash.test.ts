@@ -111,7 +111,7 @@ type Spoken = Pick<typeof board, 'name' | 'version' | 'lane'> & { readonly schem
 const protocols: readonly [Spoken, version: number, hash: string, limits?: readonly number[]][] = [
   [membership, 6, '3e4d291824224c2e'],
   [STORE_PROTOCOL, 1, '62249c729bc613f0', [MAX_PATH_LENGTH, MAX_VALUE_BYTES]],
-  [gridRaft, 4, '4a14f59683a03cf5'],
+  [gridRaft, 4, '652933a9df2c00d3'],
   [broadcasts, 2, '25b7a651073d07e9', [MAX_PAYLOAD_BYTES, MAX_JSON_DEPTH]],
   [overlay, 2, '82c3d6bcb3b252dc'],
   [timeSync, 3, 'd4f7201c66a45dc2'],
