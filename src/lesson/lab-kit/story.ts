@@ -133,15 +133,11 @@ function historyOf(
     // A message's type can label its arrow, and a modified tab can report any words as one.
     .filter(({ kind }) => messageFieldsOf(lab, kind) !== undefined);
   const correctionMsOf = clockCorrectionsOf(flights);
-  /** By receiver and message: when its link let it go, or null if that still holds it. */
-  const releases = new Map<string, Milliseconds | null>();
-  for (const { node, at, kind, detail } of events)
-    if (kind === HELD_KIND || kind === RELEASED_KIND)
-      releases.set(`${node} ${detail[CAUSE]}`, kind === HELD_KIND ? null : at);
+  const releases = releasesOf(flights, events);
   const timedFlights = flights
     .map((flight) => {
       const { number, arrivesAt: receivedAt } = simulated?.(flight) ?? { arrivesAt: flight.arrivesAt };
-      const releasedAt = releases.get(`${flight.to} ${causeOf(flight.from, flight.send.message)}`);
+      const releasedAt = releases.get(flight);
       const arrivesAt = releasedAt === undefined ? receivedAt : releasedAt;
       const sentAt = flight.sentAt + correctionMsOf(flight.from);
       return {
@@ -196,6 +192,25 @@ function historyOf(
   }
   reports.sort((a, b) => a.at - b.at);
   return { messages, reports, choices, starts, nameOf };
+}
+
+/** For each message that a link has held: when it let that go, or null if it still holds it. */
+function releasesOf(flights: readonly Flight[], events: readonly Annotation[]): Map<Flight, Milliseconds | null> {
+  // A restart resets a sender's numbers, so several messages may share a key.
+  const byKey = new Map<string, Flight[]>();
+  for (const flight of flights.toSorted((a, b) => a.sentAt - b.sentAt)) {
+    const key = `${flight.to} ${causeOf(flight.from, flight.send.message)}`;
+    byKey.set(key, [...(byKey.get(key) ?? []), flight]);
+  }
+  const releases = new Map<Flight, Milliseconds | null>();
+  for (const { node, at, kind, detail } of events) {
+    if (kind !== HELD_KIND && kind !== RELEASED_KIND) continue;
+    const alike = byKey.get(`${node} ${detail[CAUSE]}`) ?? [];
+    const latest = alike.findLast(({ sentAt }) => sentAt <= at + CLOCK_ERROR_MS) ?? alike[0];
+    const flight = (kind === RELEASED_KIND && alike.find((each) => releases.get(each) === null)) || latest;
+    if (flight) releases.set(flight, kind === HELD_KIND ? null : at);
+  }
+  return releases;
 }
 
 /** Enough passes for a chain of messages through a class. */

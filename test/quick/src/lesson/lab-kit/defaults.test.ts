@@ -136,6 +136,38 @@ test('a node that gets two held messages in one instant is drawn as handling one
   }
 });
 
+test('a message doesn’t share the hold of one that had the same number before its sender restarted', () => {
+  const restarting = defineLab({
+    question: { setup: '', question: '', answers: [markedRight('Yes')] },
+    group: { size: 2 },
+    resumesAfterRestart: true,
+    messages: { note: { body: {} } },
+    reports: { isReady: v.boolean(), noteCount: v.number() },
+    create(host) {
+      let noteCount = 0;
+      return {
+        start() {
+          if (host.self === host.group[0]) host.after(1_000, () => host.send(host.group[1]!, 'note', {}));
+          else host.after(3_000, () => host.report({ isReady: true }));
+        },
+        note: () => host.report({ noteCount: ++noteCount }),
+      };
+    },
+    links: ([writer, reader]) => [{ from: writer.id, to: reader.id, hold: !reader.reported.isReady }],
+    steps: [
+      { label: 'One note', until: ([_writer, reader]) => reader.reported.noteCount! >= 1 },
+      {
+        label: 'Another',
+        onStart: (orders, [writer]) => orders.crash(writer.id, 1_000, { keepDisk: true }),
+        until: ([_writer, reader]) => reader.reported.noteCount === 2,
+      },
+    ],
+  });
+  const { seen } = tellRound({ ...restarting, name: 'notes', title: '' }, { nodes: 2, seed: 1 }).teams[0]!;
+  const { messages, reports } = seen.historyOf(seen.groups[0]);
+  expect(messages.map(({ arrivesAt }) => arrivesAt)).toEqual(reports.flatMap(({ at, cause }) => (cause ? at : [])));
+});
+
 test('a class that takes minutes over its choices still gets its ‘What if’', () => {
   const altered = withHistory(({ choices }) => ({
     choices: choices.map((each) =>
