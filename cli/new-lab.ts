@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import lostUpdate from '#src/course/template/lab.ts?raw';
 import printer from '#src/course/template/printer.ts?raw';
 import { problemWithName } from './own-labs/names.ts';
-import { commandLine, UsageError } from './usage.ts';
+import { commandLine, labsOption, UsageError } from './usage.ts';
 
 /** `netsplit new-lab`: writes a small lab that works, for a lecturer to change. */
 
@@ -35,7 +35,7 @@ export function newLab(args: string[]): number {
   writeFileSync(file, values.printer ? printer : lostUpdate);
   const configFile = resolve(labs, 'tsconfig.json');
   if (!existsSync(configFile)) writeFileSync(configFile, `${JSON.stringify(editorConfig(), null, 2)}\n`);
-  const option = `--labs ${/\s/.test(labs) ? `"${labs}"` : labs}`;
+  const option = labsOption(labs);
   console.log(`Your lab is ${file}.
 
 Teach it, and see each save in the class:

@@ -16,7 +16,7 @@ import { recordingOf } from '#src/simulator/rounds/recording.ts';
 import type { TraceEvent } from '#src/node/trace/event.ts';
 import { LabFolder } from './own-labs/folder.ts';
 import { placeOf, runScript } from './own-labs/script.ts';
-import { commandLine, UsageError, parseWholeNumber } from './usage.ts';
+import { commandLine, labsOption, UsageError, parseWholeNumber } from './usage.ts';
 import { endlessLoopText, watchForEndlessLoops } from './own-labs/endless-loops.ts';
 
 /**
@@ -189,7 +189,7 @@ async function playOwnLabs(path: string, values: LabOptions): Promise<number> {
         return defined.create(host);
       };
       const lab = { ...defined, name, title, create };
-      if (!checkClasses(lab, lab.variants, values, `--labs ${/\s/.test(path) ? `"${path}"` : path}`)) hasFailed = true;
+      if (!checkClasses(lab, lab.variants, values, labsOption(path))) hasFailed = true;
       if (Object.values(lab.measures).some(({ theory }) => theory) && checkLab(lab, values) !== 0) hasFailed = true;
     } catch (error) {
       if (error instanceof UsageError) throw error;

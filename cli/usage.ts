@@ -17,6 +17,9 @@ export function commandLine(name: 'start' | 'grade' | 'sim' | 'check' | 'new-lab
   return name === 'start' ? program : `${program} ${name}`;
 }
 
+/** As it has to be typed into a shell. */
+export const labsOption = (path: string): string => `--labs ${/\s/.test(path) ? `"${path}"` : path}`;
+
 /** @param command returns the exit code */
 export async function runCommand(command: () => Promise<number>): Promise<void> {
   try {

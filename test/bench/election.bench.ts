@@ -1,7 +1,8 @@
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { majorityOf } from '#src/protocols/raft/roles.ts';
 import { type LiveClass, MAX_VOTERS } from '#src/room/live/live-class.ts';
-import { partitionsOf, placeOf, wiresOf } from '#src/room/live/seating.ts';
+import { partitionsOf } from '#src/room/live/seating.ts';
+import { wallOf16To12 } from '../support/simulated/grid-cluster.ts';
 import { VirtualLiveClass } from '../support/virtual/live-class.ts';
 import { trafficDuring } from '../support/virtual/traffic.ts';
 import { type Student, VirtualClass } from '../support/virtual/virtual-class.ts';
@@ -29,10 +30,8 @@ const FAULTS: Record<string, (live: VirtualLiveClass, leader: NodeId) => Promise
   // The larger side needs all of its votes but one.
   'a wall with 16 to 12': (live, leader) => {
     const { seats } = live.view.activity;
-    const { column } = placeOf(seats.findIndex(({ id }) => id === leader));
-    const isOnRight = (seat: number) => placeOf(seat).column >= (column > 3 ? 4 : 3);
-    const wires = wiresOf(28).filter(([a, b]) => isOnRight(a) !== isOnRight(b));
-    return seats.length === 28 && column !== 3 && live.change({ do: 'wires', fault: 'cuts', wires, isOn: true });
+    const wires = wallOf16To12(seats.findIndex(({ id }) => id === leader));
+    return seats.length === 28 && wires.length > 0 && live.change({ do: 'wires', fault: 'cuts', wires, isOn: true });
   },
 };
 

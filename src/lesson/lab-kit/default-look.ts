@@ -47,19 +47,25 @@ export function lookOfReport(looks: ReportLooks, self: ReportingPlayer<AnyLabTyp
 }
 
 /** In the order in which the lab lists them. */
-const looksOfReports = (looks: ReportLooks, self: ReportingPlayer<AnyLabTypes>): ReportLook[] =>
-  [...Object.keys(looks), CRASHED].flatMap((field) => lookOfReport(looks, self, field) ?? []);
-
-/** The same without what has lasted, and is over. */
-const presentLooksOf = (
+const looksOfReports = (
   looks: ReportLooks,
-  self: ReportingPlayer<AnyLabTypes> & Pick<PlayerView<AnyLabTypes>, 'reportedAt'>,
+  self: ReportingPlayer<AnyLabTypes>,
+  isOver = (_shown: ReportLook, _field: string) => false,
 ): ReportLook[] =>
   [...Object.keys(looks), CRASHED].flatMap((field) => {
     const shown = lookOfReport(looks, self, field);
-    const endedAt = shown?.until === undefined ? undefined : self.reportedAt[shown.until];
-    return shown === null || (endedAt ?? -Infinity) > (self.reportedAt[field] ?? Infinity) ? [] : shown;
+    return shown === null || isOver(shown, field) ? [] : shown;
   });
+
+/** The same without what has lasted, and is over. */
+function presentLooksOf(
+  looks: ReportLooks,
+  self: ReportingPlayer<AnyLabTypes> & Pick<PlayerView<AnyLabTypes>, 'reportedAt'>,
+): ReportLook[] {
+  const isOver = ({ until }: ReportLook, field: string) =>
+    until !== undefined && (self.reportedAt[until] ?? -Infinity) > (self.reportedAt[field] ?? Infinity);
+  return looksOfReports(looks, self, isOver);
+}
 
 /** A node with all that it has reported, once the round is over. */
 export const revealedActor = (looks: ReportLooks, self: ReportingPlayer<AnyLabTypes>): Actor =>

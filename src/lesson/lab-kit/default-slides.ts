@@ -10,7 +10,7 @@ import type { PlayerGroup } from './players.ts';
 import { fieldsReadBy, holdsIn, type Property } from './property.ts';
 import type { AnyLabTypes } from './protocol.ts';
 import { answerTextOf, defaultSettings, rightAnswersOf } from './question.ts';
-import { type StoryPictures, storyPictures } from './story-picture.ts';
+import { LONG_NAME, type StoryPictures, storyPictures } from './story-picture.ts';
 import { ideaSlide, yourRound } from './telling.ts';
 
 /**
@@ -286,7 +286,7 @@ function stepsOf({ moments }: StoryPictures, introduce: (id: NodeId) => Words): 
     return { says: say`${subject} ${last.did!}.`, last };
   });
   const joinedAt = (i: number) => say`${steps[i]!.says} ${steps[i + 1]!.says}`;
-  const lengthAt = (i: number) => textOf(joinedAt(i), () => 'Hedgehog').length;
+  const lengthAt = (i: number) => textOf(joinedAt(i), () => LONG_NAME).length;
   while (steps.length > STEP_COUNT.usual) {
     const [shortest = 0] = [...steps.keys()].slice(0, -1).sort((a, b) => lengthAt(a) - lengthAt(b));
     if (lengthAt(shortest) <= MAX_SENTENCE_LENGTH)

@@ -50,7 +50,7 @@ const MAX_DISK_WAIT_MS: Milliseconds = 1000;
 /** Through this many messages that aren't drawn, a cause still decides the order of events. */
 const MAX_HIDDEN_CAUSES = 10;
 /** Only a page knows the names, so this one stands for them. */
-const LONG_NAME = 'Hedgehog';
+export const LONG_NAME = 'Hedgehog';
 
 export function storyPictures(played: PlayedGroup, { witnesses, fields }: Topic): StoryPictures {
   const shown = witnesses.slice(0, MAX_LANES);
@@ -220,7 +220,7 @@ function layOut(
       arrows.set(event.message, { from, to, carries, at, arrivesAt: at + runPx, ...fate });
       freeFrom.set(from, at + 4 * GAP_PX);
     } else if (event.kind === 'arrives' && arrows.has(event.message)) {
-      // Only forged causes can put an arrival before its departure.
+      // The arrow is only missing if forged causes have put its arrival before its departure.
       const arrow = arrows.get(event.message)!;
       // It points at what it has caused. Otherwise it may end in a span, which is where its node was at that time.
       const isCause = parts.some(
@@ -264,8 +264,8 @@ function layOut(
           .findLast((each) => each.until !== undefined && (ends.get(each) ?? Infinity) >= span.to);
         const next = own[index + 1] && spans.get(own[index + 1]!)!.from - GAP_PX / 2;
         const to = bar ? Math.min(ends.get(bar) ?? Infinity, next ?? Infinity, rightEdge) : span.to;
-        if (bar === moment || to <= span.to + GAP_PX)
-          return [bar === moment ? { ...span, to: Math.max(to, span.to) } : span];
+        if (bar === moment) return [{ ...span, to: Math.max(to, span.to) }];
+        if (to <= span.to + GAP_PX) return [span];
         return [span, { thing: { tone: bar!.thing.tone }, from: span.to + GAP_PX / 2, to }];
       });
     };

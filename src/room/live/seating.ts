@@ -78,6 +78,7 @@ export function middleWall(seatCount: number): Wire[] {
 export function wallBehind(seat: number, seatCount: number, isVoter = (_seat: number) => true): Wire[] {
   const [own, wires] = [placeOf(seat), wiresOf(seatCount)];
   const seats = Array.from({ length: seatCount }, (_, each) => each);
+  const voterCount = seats.filter(isVoter).length;
   // Its side reaches from it to the left or the right edge, and has all rows (0), those above it, or those below.
   const walls = [0, -1, 1].flatMap((down) =>
     [-1, 1].flatMap((right) => {
@@ -88,9 +89,7 @@ export function wallBehind(seat: number, seatCount: number, isVoter = (_seat: nu
       const whole = wires.filter((each) => !hasWire(cuts, each));
       const sides = componentsOf(new Map(seats.map((each) => [each, neighboursIn(whole, each)])));
       const size = sides.find((side) => side.includes(seat))!.filter(isVoter).length;
-      return sides.length === 2
-        ? { cuts, rank: down === 0 && 3 * size <= seats.filter(isVoter).length ? 0 : size }
-        : [];
+      return sides.length === 2 ? { cuts, rank: down === 0 && 3 * size <= voterCount ? 0 : size } : [];
     }),
   );
   return walls.sort((a, b) => a.rank - b.rank)[0]?.cuts ?? [];

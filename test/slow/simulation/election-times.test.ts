@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { HOP_TIMES_MS } from '#src/room/live/live-class.ts';
-import { placeOf, wallBehind, wiresOf } from '#src/room/live/seating.ts';
+import { wallBehind, wiresOf } from '#src/room/live/seating.ts';
 import { indexesOf, runUntil } from '../../support/simulated/clusters.ts';
-import { GridCluster } from '../../support/simulated/grid-cluster.ts';
+import { GridCluster, wallOf16To12 } from '../../support/simulated/grid-cluster.ts';
 import { tries } from '../../support/tries.ts';
 
 /** How soon 28 nodes replace a leader, and that they don't without a reason. `npm run bench -- election` has whole tabs. */
@@ -13,11 +13,7 @@ const WIRES = wiresOf(28);
 const FAULTS = {
   'its plug': (leader: number) => WIRES.filter((wire) => wire.includes(leader)),
   '‘Split’': (leader: number) => wallBehind(leader, 28),
-  'a wall with 16 to 12': (leader: number) => {
-    const { column } = placeOf(leader);
-    const isOnRight = (seat: number) => placeOf(seat).column >= (column > 3 ? 4 : 3);
-    return column === 3 ? [] : WIRES.filter(([a, b]) => isOnRight(a) !== isOnRight(b));
-  },
+  'a wall with 16 to 12': wallOf16To12,
 };
 
 test.for(Object.entries(FAULTS))(

@@ -1,12 +1,19 @@
 import { Random } from '#src/node/runtime/random.ts';
 import { type GridRaft, gridRaft } from '#src/protocols/raft/grid/grid-raft.ts';
-import { DEFAULT_HOP_MS, type LiveElection } from '#src/room/live/live-class.ts';
-import { diameterOf, wiresOf } from '#src/room/live/seating.ts';
+import { DEFAULT_HOP_MS, type LiveElection, type Wire } from '#src/room/live/live-class.ts';
+import { diameterOf, placeOf, wiresOf } from '#src/room/live/seating.ts';
 import { Cluster } from '#src/simulator/cluster.ts';
 import { at, idOf, idsOf, indexesOf, indexOf, link, runUntil, stepAll } from './clusters.ts';
 
 /** What the Wi-Fi may add to a hop. The lead allows for as much. */
 const MAX_WIFI_MS = 50;
+
+/** In a class of 28, the wall that leaves this seat among 12, and 16 on the other side. Empty for the middle column. */
+export function wallOf16To12(seat: number): Wire[] {
+  const { column } = placeOf(seat);
+  const isOnRight = (each: number) => placeOf(each).column >= (column > 3 ? 4 : 3);
+  return column === 3 ? [] : wiresOf(28).filter(([a, b]) => isOnRight(a) !== isOnRight(b));
+}
 
 interface GridOptions {
   readonly nodes: number;

@@ -8,7 +8,7 @@ import type {
 import type { NodeId } from '#src/node/vocabulary.ts';
 import type { WrongMark } from '#src/protocols/list/marks.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
-import { type ListLibrary } from '#src/room/live/live-class.ts';
+import type { ListLibrary } from '#src/room/live/live-class.ts';
 import type { Tone } from '#src/room/slides/slide.ts';
 import type { Cast } from '#src/room/slides/words.ts';
 import { timeOfDay } from '../../../platform/time-words.ts';

@@ -7,7 +7,7 @@ import { isSharedThing, SHARED_THINGS, type ThingId, type ThingName } from '../.
 import { areConcurrent, type Edit } from '../../../protocols/merge/edit.ts';
 import { compareByWallClock } from '../../../protocols/merge/last-write-wins.ts';
 import { ENGINE_WORDS } from '../../../protocols/merge/words.ts';
-import { type ListEngine, type ListLibrary } from '../../../room/live/live-class.ts';
+import type { ListEngine, ListLibrary } from '../../../room/live/live-class.ts';
 import type { Tone } from '../../../room/slides/slide.ts';
 import { say, who } from '../../../room/slides/words.ts';
 import { leftEdgeOf, type LiveFacts } from './live-facts.ts';

@@ -11,7 +11,7 @@ import type { Configuration } from './messages.ts';
  * restarts its timer, the host holds Raft's clock still for as long as the grid needs, which adds to the timeout.
  * Raft's safety doesn't depend on any clock, so all of this only decides how soon there is a leader.
  *
- * Independent random timeouts would have to be a minute apart to keep 28 voters from standing at once, and splitting the
+ * With independent random timeouts that a class can wait for, several of 28 voters often stand at once, and split the
  * vote. So the voters also take turns, in an order that is shuffled for each term. Two may still stand at once.
  */
 

@@ -8,8 +8,7 @@
   import { type Edit, hasSeenEdit } from '#src/protocols/merge/edit.ts';
   import type { VersionVector } from '#src/node/replica.ts';
   import type { EngineName } from '#src/protocols/merge/engine.ts';
-  import { failureSentence } from '#src/protocols/merge/words.ts';
-  import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
+  import { ENGINE_WORDS, failureSentence } from '#src/protocols/merge/words.ts';
   import { LIST_ENGINES } from '#src/room/live/live-class.ts';
   import type { Cast } from '#src/room/slides/words.ts';
   import Boundary from '../../../../ui/Boundary.svelte';
