@@ -200,7 +200,9 @@ export function updateBetween(before: StudentRoomState, after: StudentRoomState)
   const { lesson, ...others } = changedFields(before, after);
   if (lesson === undefined) return others;
   const [was, is] = [before.lesson.activity, lesson.activity];
-  const hasOnlyMovedOn = was && is && was.kind === is.kind && isSameJson({ ...before.lesson, activity: is }, lesson);
+  // Changed fields can't say that one has gone.
+  const keepsFields = was && is && was.kind === is.kind && Object.keys(was).every((name) => name in is);
+  const hasOnlyMovedOn = keepsFields && isSameJson({ ...before.lesson, activity: is }, lesson);
   return hasOnlyMovedOn ? { ...others, activity: changedFields(was, is) } : { ...others, lesson };
 }
 

@@ -1,9 +1,9 @@
 import { expect, expectTypeOf, test } from 'vitest';
 import type { RoomConnection } from '#client/session/connection/room-connection.ts';
 import { BLANK_LAB, NO_RESULT } from '#src/room/activity/activity.ts';
-import { roomStateFor } from '#src/room/audience.ts';
+import { roomStateFor, updateBetween } from '#src/room/audience.ts';
 import { NO_LESSON, teamLabOf } from '#src/room/lesson.ts';
-import { INITIAL_ROOM_STATE, type RoomState } from '#src/room/room-state.ts';
+import { INITIAL_ROOM_STATE, type RoomState, withUpdate } from '#src/room/room-state.ts';
 import type { Panel } from '#src/room/slides/slide.ts';
 import type { NodeId } from '#src/node/vocabulary.ts';
 import { testNodeId } from '../../../support/node-ids.ts';
@@ -23,6 +23,14 @@ test.for([
     expect(JSON.stringify(own)).not.toContain(NEW.newField);
   }
   expectTypeOf<RoomConnection['roomState']>().not.toHaveProperty('plan');
+});
+
+test('a phone forgets the students’ time to break a live class when the next live class has none', () => {
+  const [before, after] = [{ id: 1, studentsUntil: 300_000 }, { id: 2 }].map((fields) => {
+    const activity = { kind: 'live', seats: [], unplugged: [], links: [], ...fields };
+    return roomStateFor(testNodeId(1), { ...INITIAL_ROOM_STATE, lesson: { ...NO_LESSON, activity } } as RoomState);
+  });
+  expect(withUpdate(before!, updateBetween(before!, after!))).toEqual(after);
 });
 
 /** A round in pairs that every third student has left, and its result: a picture of one pair, and one of all. */

@@ -343,7 +343,7 @@ export function positionOf({ shows: { plan, activity, exercise, roomState } }: T
   const doing = activity
     ? `${activity.name}, round ${activity.round}, ${activity.phase} ${activity.unfolding?.index ?? (isPaced && lab ? lab.briefedCount + lab.step : '')}`
     : live
-      ? `the live ${live.shares}, ${live.lens}, ${live.cuts.length} cuts, ${roomState.heals} heals`
+      ? `the live ${live.shares}, ${live.lens}, ${live.cuts.length} cuts, ${roomState.heals} heals, why ${live.why}, moves ${live.mayMove}`
       : `${exercise?.kind}`;
   return `class ${roomState.lesson.classNumber}, step ${plan?.itemIndex}, ${doing.trim()}, ${roomState.lesson.back} back`;
 }
