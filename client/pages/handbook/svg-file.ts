@@ -1,7 +1,14 @@
 import { PICTURE_FONTS, withFacesInside } from '../../views/slides/self-contained.ts';
 
 const COLOURS = ['fill', 'stroke'];
-const OTHER_STYLES = ['stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin', 'font-weight'];
+const OTHER_STYLES = [
+  'fill-opacity',
+  'stroke-width',
+  'stroke-dasharray',
+  'stroke-linecap',
+  'stroke-linejoin',
+  'font-weight',
+];
 
 /** A drawn picture as a file for other programs. They lack our style sheets, so its styles become attributes. */
 export async function svgFileOf(svg: SVGSVGElement): Promise<Blob> {

@@ -202,9 +202,12 @@ export function tilesOf(list: MarkedList | null): (MarkedThing | null)[] {
 /** How much of its step a tile fills. */
 export const TILE_SHARE = 0.88;
 
+/** The thousandth keeps a row whole whose step was found by dividing its width. */
+export const tilesPerRow = (width: number, step: number): number => Math.max(1, Math.floor(width / step + 0.001));
+
 /** In rows of that width, from their top left corner. */
 export function centreOfTile(index: number, width: number, step: number): { x: number; y: number } {
-  const perRow = Math.max(1, Math.floor(width / step + 0.001));
+  const perRow = tilesPerRow(width, step);
   return { x: ((index % perRow) + 0.5) * step, y: (Math.floor(index / perRow) + 0.5) * step };
 }
 

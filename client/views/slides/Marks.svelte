@@ -3,7 +3,7 @@
 <script lang="ts">
   import NodeMark from '../marks/NodeMark.svelte';
   import Bricks from '../marks/Bricks.svelte';
-  import type { Ink, Mark } from './layout/marks.ts';
+  import type { Ink, Mark, Paint } from './layout/marks.ts';
   import { SIGN_PATHS, SIGN_SIZE } from './signs.ts';
 
   /** Draws a layout's marks in their order, inside an SVG. */
@@ -24,6 +24,11 @@
     accent: 'var(--accent)',
   };
 
+  /** One string, because Svelte takes much longer to spread attributes. */
+  const styleOf = ({ fill, opacity = 1, stroke, strokeWidth = 2, isDashed }: Paint) =>
+    `fill: ${fill ? COLOURS[fill] : 'none'}; fill-opacity: ${opacity}; stroke: ${stroke ? COLOURS[stroke] : 'none'}; ` +
+    `stroke-width: ${strokeWidth}px; stroke-dasharray: ${isDashed ? '9 7' : 'none'}`;
+
   /** A mark keeps its element while others come and go, so faces aren't loaded again, and a thing only travels once. */
   const keyed = $derived.by(() => {
     const counts: { [name: string]: number } = {};
@@ -36,31 +41,12 @@
   });
 </script>
 
-<!-- The attributes are written out, because Svelte takes much longer to spread them. -->
 {#snippet draw(mark: Mark)}
   {#if mark.kind === 'box'}
     {const { left, top, right, bottom } = $derived(mark.box)}
-    <rect
-      x={left}
-      y={top}
-      width={right - left}
-      height={bottom - top}
-      rx={mark.radius}
-      fill={mark.fill ? COLOURS[mark.fill] : 'none'}
-      fill-opacity={mark.opacity}
-      stroke={mark.stroke && COLOURS[mark.stroke]}
-      stroke-width={mark.strokeWidth ?? 2}
-      stroke-dasharray={mark.isDashed ? '9 7' : undefined}
-    />
+    <rect x={left} y={top} width={right - left} height={bottom - top} rx={mark.radius} style={styleOf(mark)} />
   {:else if mark.kind === 'path'}
-    <path
-      d={mark.d}
-      fill={mark.fill ? COLOURS[mark.fill] : 'none'}
-      fill-opacity={mark.opacity}
-      stroke={mark.stroke && COLOURS[mark.stroke]}
-      stroke-width={mark.strokeWidth ?? 2}
-      stroke-dasharray={mark.isDashed ? '9 7' : undefined}
-    />
+    <path d={mark.d} style={styleOf(mark)} />
   {:else if mark.kind === 'target'}
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (reason: buttons next to the picture do the same) -->
     {#if onselect}<path class="target" d={mark.d} onclick={() => onselect(mark.number)} />{/if}

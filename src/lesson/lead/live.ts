@@ -184,11 +184,15 @@ function withoutVacantEnd(state: LeadState, live: LiveClass): LiveClass {
 }
 
 function withNewcomers(state: LeadState, live: LiveClass): LiveClass {
+  const seatedIds = new Set(live.seats.map(({ id }) => id));
+  const newcomers = state.attendance.nodes.filter(
+    ({ id, availability }) => availability !== 'gone' && !seatedIds.has(id),
+  );
+  if (newcomers.length === 0) return live;
   const seats = [...live.seats];
   const vacantSeats = [...seats.keys()].filter((seat) => isVacant(state, live, seat));
   let { cuts, nextThing } = live;
-  for (const { id, availability } of state.attendance.nodes) {
-    if (availability === 'gone' || seats.some((seat) => seat.id === id)) continue;
+  for (const { id } of newcomers) {
     const vacant = vacantSeats.shift();
     if (vacant === undefined && seats.length === MAX_ROOM_CAPACITY) break;
     if (vacant === undefined) cuts = cutsWithNewSeat(cuts, seats.length);

@@ -1,9 +1,6 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
   import type { NodeId } from '#src/node/vocabulary.ts';
   import { fitText } from '#src/room/slides/text-width.ts';
-  import { staggerDelayMs } from '../../../platform/download.ts';
-  import { speedUpSignatures } from '../../../platform/wasm/speed-up-signatures.ts';
   import type { OwnLiveView } from '../../../session/student/live/tab-live.ts';
   import type { StudentActions, StudentSnapshot } from '../../../session/student/snapshot/student-snapshot.ts';
   import type { StudentNode } from '../../../session/student/student-node.ts';
@@ -36,11 +33,6 @@
   $effect(() => {
     if (refusal === null) return;
     const timer = setTimeout(() => (refusal = null), REFUSAL_MS);
-    return () => clearTimeout(timer);
-  });
-
-  onMount(() => {
-    const timer = setTimeout(speedUpSignatures, staggerDelayMs(peers.length + 1));
     return () => clearTimeout(timer);
   });
 

@@ -19,6 +19,7 @@ import {
   tilePiece,
   tileRows,
   tilesOf,
+  tilesPerRow,
   tileStepFor,
 } from '../../../views/live/tiles.ts';
 import { arrowPaths } from '../../../views/marks/arrow.ts';
@@ -101,7 +102,7 @@ export function writesMarks({ writes }: WritesPanel, cast: Cast): Mark[] {
   const step = tileStepFor(Math.max(...writes.map(({ things }) => things.length)), box, 100);
   return writes.flatMap(({ by, tone, timeMs, things }, index): Mark[] => {
     const [top, isKept] = [index * (height + CARD_GAP), index === 0];
-    const perRow = Math.floor(box.width / step + 0.001);
+    const perRow = tilesPerRow(box.width, step);
     const strikes = Array.from({ length: Math.ceil(things.length / perRow) }, (_, line) => {
       const length = Math.min(perRow, things.length - line * perRow) * step;
       return `M${left - 6} ${top + 80 + (line + 0.5) * step}h${length + 12}`;

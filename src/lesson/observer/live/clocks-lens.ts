@@ -81,7 +81,7 @@ function whyConcurrent(facts: LiveFacts, [a, b]: Pair): Words {
 
 /** The index of the thing that this node got first. Null if it has neither, or if this page doesn't know. */
 function firstAt(facts: LiveFacts, id: NodeId, [a, b]: Pair): number | null {
-  const [hasA, hasB] = [facts.has(id, a.edit), facts.has(id, b.edit)];
+  const [hasA, hasB] = [a, b].map(({ edit }) => facts.holdersOf(edit, [id]).length > 0);
   if (!hasA || !hasB) return hasA ? 0 : hasB ? 1 : null;
   if (compare(a.edit.seen, b.edit.seen) === 'before' || id === a.thing.by) return 0;
   if (id === b.thing.by) return 1;

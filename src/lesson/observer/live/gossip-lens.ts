@@ -16,7 +16,7 @@ export function gossipLens(facts: LiveFacts, followed: LiveEdit | undefined): Le
   const { edit } = followed;
   const thing = { ...followed.thing, tone: 'blue' } as const;
   const awake = facts.partitions.flat();
-  const holders = awake.filter((id) => facts.has(id, edit));
+  const holders = facts.holdersOf(edit, awake);
   const addedAt = facts.madeAt(edit);
   const arrivalsMs = holders
     .flatMap((id) => (id === thing.by ? addedAt : (facts.arrivalOf(id, edit)?.at ?? [])))

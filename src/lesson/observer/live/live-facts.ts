@@ -19,7 +19,8 @@ export interface LiveFacts {
   /** Those of the latest elections, the oldest first. */
   readonly winners: readonly Winner[];
   readonly twoLeaders: TwoLeaders | null;
-  has(node: NodeId, edit: Edit): boolean;
+  /** Those of the nodes that have the edit. */
+  holdersOf(edit: Edit, nodes: readonly NodeId[]): readonly NodeId[];
   /** Null for the author, and if this page hasn't heard how the node got the edit. */
   arrivalOf(node: NodeId, edit: Edit): SeenArrival | null;
   /** The edits that a group has. In all but the smallest, that takes two nodes' word. */
@@ -65,7 +66,8 @@ export const leftEdgeOf = ({ seats }: LiveClass, ids: readonly NodeId[]): number
 /** The links between a node that has the edit and one that hasn't. */
 export function frontierOf(facts: LiveFacts, edit: Edit) {
   const { seats, links } = facts.activity;
-  const holders = new Set(seats.flatMap(({ id }) => (facts.has(id, edit) ? id : [])));
+  const ids = seats.map(({ id }) => id);
+  const holders = new Set(facts.holdersOf(edit, ids));
   return links.flatMap((link) => {
     const [a, b] = link.ends;
     if (holders.has(a) === holders.has(b)) return [];

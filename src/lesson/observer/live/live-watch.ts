@@ -1,4 +1,4 @@
-import { type ReplicaKey, replicaKeyOf } from '../../../node/replica.ts';
+import { replicaKeyOf } from '../../../node/replica.ts';
 import type { Annotation } from '../../../node/trace/trace-index.ts';
 import type { Milliseconds, NodeId } from '../../../node/vocabulary.ts';
 import { type Arrival, readArrival } from '../../../protocols/board/annotations.ts';
@@ -201,12 +201,6 @@ export class LiveWatch {
     for (const { edit } of records.slice(watched.readCount)) edits.push(...liveEditsOf(edit, activity));
     watched.readCount = records.length;
     const claims = new Map(activity.seats.map(({ id }) => [id, board.claimOf(id, until)]));
-    // A hall's lens asks about every pair of a node and an edit. Looking up a new string each time took most of that time.
-    const keys = new Map<Edit, ReplicaKey>();
-    const claimsToHave = (node: NodeId, edit: Edit) => {
-      if (!keys.has(edit)) keys.set(edit, replicaKeyOf(edit.author));
-      return (claims.get(node)?.get(keys.get(edit)!) ?? 0) >= edit.number;
-    };
     const arrivalOf = (node: NodeId, { author, number }: Edit) =>
       this.#arrivals
         .get(node)
@@ -226,8 +220,11 @@ export class LiveWatch {
       text: { edits: board.edits, offers: this.#boards.offers.codeByNode(activity.seats.map(({ id }) => id)) },
       winners: this.#winners.filter(({ lineage }) => lineage === activity.election.lineage),
       twoLeaders: this.#twoLeaders?.lineage === activity.election.lineage ? this.#twoLeaders : null,
-      // A node reports an arrival at once, and all that it has a moment later.
-      has: (node, edit) => claimsToHave(node, edit) || arrivalOf(node, edit) !== null,
+      holdersOf(edit, nodes) {
+        const author = replicaKeyOf(edit.author);
+        // A node reports an arrival at once, and its version vector a moment later.
+        return nodes.filter((node) => (claims.get(node)?.get(author) ?? 0) >= edit.number || arrivalOf(node, edit));
+      },
       arrivalOf: (node, edit) => (node === edit.author.node ? null : arrivalOf(node, edit)),
       seenBy: (nodes) => board.seenBy(nodes, until),
       madeAt: (edit) => board.madeAt(edit),

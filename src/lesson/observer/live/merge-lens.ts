@@ -140,7 +140,8 @@ function mergedListView(facts: LiveFacts, { ids, seen }: Side): LensView {
   // A node that has an author's last edit has all of that author's.
   const edits = facts.edits.filter(({ edit }) => hasSeenEdit(seen, edit));
   const lastOfEach = [...new Map(edits.map(({ edit }) => [edit.author.node, edit])).values()];
-  const behindCount = ids.filter((id) => !lastOfEach.every((edit) => facts.has(id, edit))).length;
+  const upToDate = lastOfEach.reduce((holders, edit) => facts.holdersOf(edit, holders), ids);
+  const behindCount = ids.length - upToDate.length;
   const panel: ReplicasPanel = { kind: 'replicas', replicas, behindCount, nodeCount: ids.length };
   const lww = replicas[0]!.list;
   if (!list || !lww) return { says: say`This page is catching up with the class’s edits.`, panel };
