@@ -6,6 +6,7 @@ import type { Browser, Page } from 'playwright-core';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
 import { servePage } from '../support/browsers/served-page.ts';
 import { startTestServer } from '../support/server/server.ts';
+import { hasFetchedAutomerge } from '../support/tabs/classroom.ts';
 import { Teacher } from '../support/tabs/teacher.ts';
 import { holds } from '../support/until.ts';
 import { type Bar, type Measured, runs, tell } from './section.ts';
@@ -16,8 +17,6 @@ import { type Bar, type Measured, runs, tell } from './section.ts';
 export interface WritingTab {
   /** How many others it has an open data channel to. */
   links(): number;
-  /** Whether it shows all of its page, and has all the files that it fetches ahead. */
-  isLoaded(): boolean;
   /** Only ours has it. From then on, it looks at the board after each message. */
   openBoard?(): Promise<void>;
   /** @returns when it was written */
@@ -38,7 +37,8 @@ export interface Arrival {
 declare global {
   interface Window {
     writingTab?: WritingTab;
-    /** Only y-webrtc's page has it. */
+    /** Only y-webrtc's page has these. */
+    isDrawn?: () => boolean;
     loadList?: () => Promise<void>;
   }
 }
@@ -56,6 +56,8 @@ export const LIMIT = { timeout: 180_000 };
 export interface Side {
   readonly url: string;
   readonly prepare: (() => void) | null;
+  /** Runs in a tab: whether it shows all of its page, and has all the files that it fetches ahead. */
+  readonly isLoaded: () => boolean;
   /** Has all of these load Yjs and Automerge, for a list. Ours opens the live class, without a throttle. */
   readonly showList: (browser: Browser, pages: readonly Page[]) => Promise<unknown>;
 }
@@ -97,6 +99,7 @@ export async function withSides<Run>(
   const peer = (question: string): Side => ({
     url: `${page.url}?signaling=${signaling.port}&stun=${stunPort}&${question}`,
     prepare: null,
+    isLoaded: () => window.isDrawn?.() ?? false,
     showList: (_, pages) => Promise.all(pages.map((each) => each.evaluate(() => window.loadList!()))),
   });
   const results: Sides<Run>[] = [];
@@ -124,6 +127,7 @@ async function newRoomAt(origin: string): Promise<Side> {
   return {
     url,
     prepare: writeThroughConsole,
+    isLoaded: hasFetchedAutomerge,
     async showList(browser) {
       const teacher = await Teacher.in(browser, `${url}/teach#${key}`);
       await teacher.callConsole('open', ['live']);
@@ -150,7 +154,7 @@ export async function openClass(side: Side, browser: Browser, tabs = TABS): Prom
     await page.goto(side.url);
     await linked(pages.slice(0, i + 1));
   }
-  await Promise.all(pages.map((page) => holds(page, () => window.writingTab!.isLoaded(), undefined, LIMIT)));
+  await Promise.all(pages.map((page) => holds(page, side.isLoaded, undefined, LIMIT)));
   return pages;
 }
 
@@ -202,8 +206,6 @@ function writeThroughConsole(): void {
   });
   window.writingTab = {
     links: () => window.netsplit?.peers().filter(({ link }) => link === 'open').length ?? 0,
-    // Automerge comes last.
-    isLoaded: () => performance.getEntriesByType('resource').some(({ name }) => /automerge.*\.wasm$/.test(name)),
     moveThing: (isOn) => void window.netsplit!.live[isOn ? 'add' : 'remove'](),
     moveCount() {
       const { replicas, vector } = window.netsplit!.live.state();

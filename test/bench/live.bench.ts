@@ -1,16 +1,14 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { MOVE_EVERY_MS } from '#src/protocols/list/moves.ts';
 import { launchBrowser } from '../support/browsers/browser.ts';
 import { holds } from '../support/until.ts';
 import { besideYWebrtc, LEVEL, LIMIT, openClass, type Side } from './beside-y-webrtc.ts';
+import { THING_EVERY_MS } from './moves.ts';
 import { compare, type Row } from './section.ts';
 
 /** What the live class costs a phone, while each student makes a move as often as they may. y-webrtc gets Automerge, too. */
 
 const RUNS = 3;
-/** A little longer than a phone's wait, so that no move is refused. */
-const THING_EVERY_MS = MOVE_EVERY_MS + 500;
 
 /** No machine runs 28 tabs of y-webrtc. Its cost rises with the tabs. */
 const TABS = 9;

@@ -1,9 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import puppeteer, { type Browser, type Page } from 'puppeteer-core';
+import puppeteer, { type Browser, type CDPSession, type Page } from 'puppeteer-core';
 import { wholeBrowser } from '../support/browsers/browser.ts';
 import { LEVEL, LIMIT, TABS, type Side, withSides } from './beside-y-webrtc.ts';
 import { compare, type Row, tell } from './section.ts';
+import { coreMs, processesOf } from './tasks.ts';
 
 /**
  * What a class costs while nothing happens in it, compared with y-webrtc. Idle tabs leave most of the machine alone, and
@@ -20,7 +21,7 @@ const SETTLED_MS = 20_000;
 const LOOKED_FOR_MS = 60_000;
 
 interface Class {
-  readonly browser: Browser;
+  readonly session: CDPSession;
   readonly pages: readonly Page[];
 }
 
@@ -33,7 +34,7 @@ interface Run {
 }
 
 export async function run(): Promise<Row[]> {
-  const all = await withSides(RUNS, async ({ ours, baseline, bare }, emptyUrl) => {
+  const all = await withSides(RUNS, async (sides, emptyUrl) => {
     const browsers: Browser[] = [];
     const open = async ({ url, prepare }: Pick<Side, 'url' | 'prepare'>): Promise<Class> => {
       const browser = await puppeteer.launch({ ...wholeBrowser(), networkEnabled: false });
@@ -45,13 +46,19 @@ export async function run(): Promise<Row[]> {
         await page.goto(url);
         pages.push(page);
       }
-      return { browser, pages };
+      return { session: await browser.target().createCDPSession(), pages };
     };
     try {
-      const classes = { ours: await open(ours), baseline: await open(baseline), bare: await open(bare) };
+      const classes = {
+        ours: await open(sides.ours),
+        baseline: await open(sides.baseline),
+        bare: await open(sides.bare),
+      };
       const empty = await open({ url: emptyUrl, prepare: null });
-      for (const page of Object.values(classes).flatMap(({ pages }) => pages))
-        await page.waitForFunction(isReady, { ...LIMIT, polling: 500 }, TABS - 1);
+      for (const name of ['ours', 'baseline', 'bare'] as const)
+        for (const page of classes[name].pages)
+          for (const isReady of [isLinked, sides[name].isLoaded])
+            await page.waitForFunction(isReady, { ...LIMIT, polling: 500 }, TABS - 1);
       tell('All tabs have loaded, and now do nothing.');
       await delay(SETTLED_MS);
       const measured = (side: keyof typeof classes) => measure(classes[side], empty);
@@ -71,29 +78,20 @@ export async function run(): Promise<Row[]> {
   ];
 }
 
-async function measure({ browser, pages }: Class, empty: Class): Promise<Run> {
-  const [sentBefore, msBefore, beganAt] = [await sentBy(pages), await coreMs(browser), performance.now()];
+async function measure({ session, pages }: Class, empty: Class): Promise<Run> {
+  const [sentBefore, msBefore, beganAt] = [await sentBy(pages), await coreMs(session), performance.now()];
   await delay(LOOKED_FOR_MS);
-  const [lastedMs, msAfter, sentAfter] = [performance.now() - beganAt, await coreMs(browser), await sentBy(pages)];
+  const [lastedMs, msAfter, sentAfter] = [performance.now() - beganAt, await coreMs(session), await sentBy(pages)];
   return {
     cores: (msAfter - msBefore) / lastedMs,
-    memoryATab: ((await memoryOf(browser)) - (await memoryOf(empty.browser))) / TABS,
+    memoryATab: ((await memoryOf(session)) - (await memoryOf(empty.session))) / TABS,
     sentASecond: ((sentAfter - sentBefore) / TABS / lastedMs) * 1_000,
   };
 }
 
-async function processesOf(browser: Browser) {
-  const session = await browser.target().createCDPSession();
-  return (await session.send('SystemInfo.getProcessInfo').finally(() => session.detach())).processInfo;
-}
-
-async function coreMs(browser: Browser): Promise<number> {
-  return 1_000 * (await processesOf(browser)).reduce((sum, { cpuTime }) => sum + cpuTime, 0);
-}
-
 /** In megabytes. Memory that processes share counts once. */
-async function memoryOf(browser: Browser): Promise<number> {
-  const kilobytes = (await processesOf(browser)).map(async ({ id }) => {
+async function memoryOf(session: CDPSession): Promise<number> {
+  const kilobytes = (await processesOf(session)).map(async ({ id }) => {
     const text = await readFile(`/proc/${id}/smaps_rollup`, 'utf8');
     return Number(/^Pss:\s+(\d+) kB/m.exec(text)![1]);
   });
@@ -112,8 +110,8 @@ async function sentBy(pages: readonly Page[]): Promise<number> {
 }
 
 /** Runs in the page. */
-function isReady(others: number): boolean {
-  return window.writingTab?.links() === others && window.writingTab.isLoaded();
+function isLinked(others: number): boolean {
+  return window.writingTab?.links() === others;
 }
 
 /** Runs in the page, before its own code. */

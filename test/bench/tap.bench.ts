@@ -1,7 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import type { NetsplitConsole } from '#client/session/student/console/console.ts';
-import { MOVE_EVERY_MS } from '#src/protocols/list/moves.ts';
 import { ENGINE_WORDS } from '#src/protocols/merge/words.ts';
 import { LENSES } from '#src/room/live/live-class.ts';
 import prepareTabs from '../support/browsers/prepare-tabs.ts';
@@ -9,12 +8,10 @@ import { type PhoneInClass, withPhoneInClass } from '../support/phones/phone-in-
 import { LIVE } from '../support/tabs/controls.ts';
 import { button } from '../support/tabs/press.ts';
 import { simulatedWorkerOf } from '../support/tabs/teacher.ts';
+import { THING_EVERY_MS } from './moves.ts';
 import { compare, type Row, tell } from './section.ts';
 
 /** A slow phone and the projector, while 28 students each make a move as often as their phones allow. */
-
-/** A little longer than a phone's wait, so that no move is refused. */
-const THING_EVERY_MS = MOVE_EVERY_MS + 500;
 
 const SLOWER = 4;
 const FRAME_COUNTS = 3;

@@ -32,10 +32,15 @@ export async function tasksOf(browser: Browser, page: Page, meanwhile: () => Pro
   };
 }
 
+/** Playwright's or Puppeteer's session with a whole browser. */
+interface BrowserSession {
+  send(method: 'SystemInfo.getProcessInfo'): Promise<{ processInfo: { id: number; cpuTime: number }[] }>;
+}
+
+export const processesOf = async (session: BrowserSession) =>
+  (await session.send('SystemInfo.getProcessInfo')).processInfo;
+
 /** The processor time that all of a browser's processes have used. */
-export async function coreMs(browser: Browser): Promise<number> {
-  const session = await browser.newBrowserCDPSession();
-  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
-  await session.detach();
-  return 1_000 * processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+export async function coreMs(session: BrowserSession): Promise<number> {
+  return 1_000 * (await processesOf(session)).reduce((sum, { cpuTime }) => sum + cpuTime, 0);
 }

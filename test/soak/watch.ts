@@ -79,9 +79,10 @@ async function coresWhileAllAdd(browser: Browser, pages: readonly Page[]): Promi
   const times = [beginsAt, beginsAt + ADDING_MS] as const;
   await Promise.all(pages.map((page) => page.evaluate(([from, to]) => window.testPeers!.add(from, to), times)));
   await delay(beginsAt - Date.now());
-  const before = await coreMs(browser);
+  const session = await browser.newBrowserCDPSession();
+  const before = await coreMs(session);
   await delay(ADDING_MS);
-  return ((await coreMs(browser)) - before) / (Date.now() - beginsAt);
+  return ((await coreMs(session)) - before) / (Date.now() - beginsAt);
 }
 
 /** How many names cover another one, on a slide or below the faces. */

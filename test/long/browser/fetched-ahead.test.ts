@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { Classroom } from '../../support/tabs/classroom.ts';
+import { Classroom, hasFetchedAutomerge } from '../../support/tabs/classroom.ts';
 import { sees } from '../../support/tabs/parts.ts';
 import { Teacher } from '../../support/tabs/teacher.ts';
 import { holds } from '../../support/until.ts';
@@ -27,8 +27,7 @@ test('Automerge is fetched ahead, but only starts with the live class, even if t
   const teacher = new Teacher(await classroom.teach());
   const students = await classroom.join(2, undefined, (page) => page.addInitScript(watchWebAssembly));
   await teacher.watches(2);
-  const hasFetched = () => performance.getEntriesByType('resource').some(({ name }) => /automerge.*\.wasm$/.test(name));
-  for (const { page } of [teacher, ...students]) await holds(page, hasFetched, undefined);
+  for (const { page } of [teacher, ...students]) await holds(page, hasFetchedAutomerge, undefined);
   await classroom.server.kill();
   await sees(teacher.page, 'server-gone');
   const largestModuleBytes = () => students[0]!.page.evaluate(() => window.largestModuleBytes ?? 0);

@@ -22,6 +22,7 @@ async function makeDist(): Promise<string> {
     await writeFile(join(dist, `${page}.html`), `<!doctype html><title>${page}</title>`);
   await writeFile(join(dist, 'assets', 'a-abc123.js'), SCRIPT);
   await writeFile(join(dist, 'assets', 'a-abc123.js.br'), brotliCompressSync(SCRIPT));
+  await writeFile(join(dist, 'assets', 'a-abc123.js.gz'), gzipSync(SCRIPT));
   // As in the package, it's only there as gzip.
   await writeFile(join(dist, 'assets', 'a-abc123.wasm.gz'), gzipSync(WASM));
   return dist;
@@ -76,8 +77,9 @@ describe('pages', () => {
 
   test.each([
     ['js', 'br', /^text\/javascript/, Buffer.from(SCRIPT)],
+    ['js', 'gzip', /^text\/javascript/, Buffer.from(SCRIPT)],
     ['wasm', 'gzip', /^application\/wasm$/, Buffer.from(WASM)],
-  ])('assets are kept for good and come compressed: %s', async (suffix, encoding, type, content) => {
+  ])('assets are kept for good and come compressed: %s with %s', async (suffix, encoding, type, content) => {
     const path = `/assets/a-abc123.${suffix}`;
     const { headers, ...response } = await raw(path, { 'accept-encoding': encoding });
     expect(response.status).toBe(200);

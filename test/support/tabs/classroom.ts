@@ -36,6 +36,10 @@ export const withoutFrames: Prepare = (page) =>
     window.requestAnimationFrame = () => 0;
   });
 
+/** Runs in the page. Automerge is the last of what a tab fetches ahead. */
+export const hasFetchedAutomerge = (): boolean =>
+  performance.getEntriesByType('resource').some(({ name }) => /automerge.*\.wasm$/.test(name));
+
 const CALM = { reducedMotion: 'reduce' } as const;
 
 /** Enough to read the page, few enough to leave the processor to the class. */

@@ -56,6 +56,8 @@ async function drawOnceArrived() {
 
 if (asked.has('drawn')) void drawOnceArrived().then((drawn) => (page = drawn));
 
+window.isDrawn = () => page !== null || !asked.has('drawn');
+
 window.loadList = async () => {
   list = await (await import('./list.ts')).openList(doc);
   await page?.showList(list);
@@ -63,7 +65,6 @@ window.loadList = async () => {
 
 window.writingTab = {
   links,
-  isLoaded: () => page !== null || !asked.has('drawn'),
   moveThing: (isOn) => list!.move(isOn),
   moveCount: () => list?.count() ?? null,
   write(key) {
