@@ -30,7 +30,8 @@ jobs:
   piece:
     needs: list
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    # Each piece stops itself sooner. The longest may take 90 minutes.
+    timeout-minutes: 100
     strategy:
       fail-fast: false
       matrix:

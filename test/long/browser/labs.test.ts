@@ -60,7 +60,7 @@ describe('a lock and ‘What if?’, with two tabs and three simulated students'
     // A replay ends with its last event, and would miss the repeatable round if that was recorded later.
     const checkedAt = Date.now();
     await nodes[0]!.call('broadcast', 'Later');
-    await holds(page, (time) => window.netsplit!.trace().some(({ at }) => at > time), checkedAt);
+    await holds(page, (time) => window.netsplit!.trace({ limit: Infinity }).some(({ at }) => at > time), checkedAt);
     const replay = await classroom.replay(page);
     for (const each of [page, replay]) {
       await each.getByRole('button', { name: WHAT_IF.open }).click();

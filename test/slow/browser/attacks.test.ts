@@ -72,7 +72,7 @@ describe('a class of four with a teacher, and a student who has the developer to
   step('false offers and a flood of packets through the server close no link between the others', async () => {
     const lostLinks = () =>
       victims[0]!.run(
-        (net, id) => net.trace().filter((event) => event.type === 'down' && event.peer !== id),
+        (net, id) => net.trace({ limit: Infinity }).filter((event) => event.type === 'down' && event.peer !== id),
         hostile.id,
       );
     const lostBefore = await lostLinks();
