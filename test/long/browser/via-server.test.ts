@@ -164,6 +164,8 @@ describe.skipIf(excuse !== null)(titled('a class with a direct link, TURN, and a
   });
 
   step('without the server, the others go on, and the last one is told why it’s alone', async () => {
+    // A tab joins first, and only then fetches its page.
+    await words(students[3]!.page, PATH_WORDS.server.word).first().waitFor();
     await server.kill();
     await sees(students[3]!.page, 'server-gone-with-links');
     for (const [seat, student] of students.entries()) await write(student, `late guest ${seat}`);
