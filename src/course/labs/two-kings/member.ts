@@ -90,6 +90,12 @@ const CHOOSE_WITHIN_MS: Milliseconds = BEFORE_FAULT_MS + 1_000;
 /** How long after the fault a node reports its leader again: enough to notice the fault, and for a few elections. */
 const AFTER_FAULT_MS: Milliseconds = 14_000;
 
+/**
+ * That report only names a leader that the node has followed for this long. Nodes don't report at the same moment, so
+ * a leader and its successor would otherwise count as two.
+ */
+const SETTLED_MS: Milliseconds = 2_000;
+
 /** Common to all three elections: a node has a leader or none, and waits for one thing at a time. */
 export class ElectionMember {
   leader: NodeId | null = null;
@@ -98,6 +104,7 @@ export class ElectionMember {
   #cancelCall: Cancel = () => {};
   #onTimeout = () => {};
   #hasHadLeader: boolean;
+  #followsSince: Milliseconds = 0;
   readonly #ledTerms: number[] = [];
   #reportedVote: { readonly term: number; readonly votedFor: NodeId | null };
 
@@ -161,6 +168,7 @@ export class ElectionMember {
   #setLeader(leader: NodeId | null): void {
     const host = this.#host;
     this.leader = leader;
+    this.#followsSince = host.monotonic();
     host.report({ leader, leads: this.leads });
     if (this.leads) host.report({ hasLed: true });
     const { term } = host.persisted;
@@ -183,7 +191,8 @@ export class ElectionMember {
     host.report({ firstLeader });
     host.after(AFTER_FAULT_MS, () => {
       host.persist({ hasReportedAfterFault: true });
-      host.report({ leaderAfterFault: this.leader });
+      const isSettled = host.monotonic() - this.#followsSince >= SETTLED_MS;
+      host.report({ leaderAfterFault: isSettled ? this.leader : null });
     });
   }
 }
