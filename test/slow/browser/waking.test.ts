@@ -199,7 +199,8 @@ describe('a phone in an ordinary classroom', () => {
   });
 
   step('a second scan continues the node, with its name, its disk and its clocks', async () => {
-    await first.call('broadcast', 'before');
+    // Broadcasts aren't on the disk, so one that no other node has yet would go with the old tab.
+    await laptop.hasDelivered((await first.call('broadcast', 'before')).id);
     await first.run(({ board }) => board.set('title', 'Mine'));
     const before = { self: await first.call('self'), ids: await nodeIds() };
 

@@ -27,8 +27,8 @@ test.for([
 
 test('a phone forgets the students’ time to break a live class when the next live class has none', () => {
   const [before, after] = [{ id: 1, studentsUntil: 300_000 }, { id: 2 }].map((fields) => {
-    const activity = { kind: 'live', seats: [], unplugged: [], links: [], ...fields };
-    return roomStateFor(testNodeId(1), { ...INITIAL_ROOM_STATE, lesson: { ...NO_LESSON, activity } } as RoomState);
+    const activity = { kind: 'live', seats: [], unplugged: [], links: [], ...fields } as never;
+    return roomStateFor(testNodeId(1), { ...INITIAL_ROOM_STATE, lesson: { ...NO_LESSON, activity } });
   });
   expect(withUpdate(before!, updateBetween(before!, after!))).toEqual(after);
 });
